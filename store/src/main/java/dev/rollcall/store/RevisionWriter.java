@@ -122,7 +122,7 @@ final class RevisionWriter {
             content, live.state(), live.leaseId(), live.createRevision(), revision());
     upsert(updated, live);
     if (instances.addRegisteredContent(live)) {
-      rows.putRegistered(live.instance());
+      rows.putOriginalRegistration(live.instance());
     }
     instances.update(updated);
     return updated;
@@ -338,7 +338,7 @@ final class RevisionWriter {
 
   private void dropRegisteredContent(InstanceKey key) {
     if (instances.removeRegisteredContent(key)) {
-      rows.deleteRegistered(key);
+      rows.deleteOriginalRegistration(key);
     }
   }
 

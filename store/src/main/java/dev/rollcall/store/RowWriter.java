@@ -123,11 +123,12 @@ final class RowWriter {
     delete(RowKeys.change(revision));
   }
 
-  void putRegistered(Instance content) {
+  /** Stores the content with which an instance was registered, before its first update. */
+  void putOriginalRegistration(Instance content) {
     put(RowKeys.registered(content.key()), RowCodec.encode(content));
   }
 
-  void deleteRegistered(InstanceKey key) {
+  void deleteOriginalRegistration(InstanceKey key) {
     delete(RowKeys.registered(key));
   }
 

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 
 /**
  * Compares the CPU time of a node for registrations, keepalives and lookups between two variants.
- * The variants alternate on the same node, since even two nodes with equal settings differ by more
- * than the effect to measure.
+ * The first variant is the baseline; the second uses the feature to measure, such as TLS. The
+ * variants alternate on the same node, since even two nodes with equal settings differ by more than
+ * the effect to measure.
  */
 final class RequestCosts {
   private static final int IN_FLIGHT = 64;
@@ -135,18 +136,18 @@ final class RequestCosts {
     for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
       boolean isMeasured = round >= 0;
       if (round % 2 == 0) {
-        firstCost.add(isMeasured);
-        secondCost.add(isMeasured);
+        firstCost.runRound(isMeasured);
+        secondCost.runRound(isMeasured);
       } else {
-        secondCost.add(isMeasured);
-        firstCost.add(isMeasured);
+        secondCost.runRound(isMeasured);
+        firstCost.runRound(isMeasured);
       }
     }
     double ratio = secondCost.micros() / firstCost.micros();
     isGoalReached &= ratio <= goal;
     System.out.printf(
-        "%s: %s: %s us of the node's CPU without, %s with it; ratio over all rounds %.2f, goal"
-            + " %.2f%n",
+        "%s: %s: node CPU per request: baseline %s us, with the feature %s us;"
+            + " ratio over all rounds %.2f, goal %.2f%n",
         name,
         what,
         Spread.of(firstCost.rounds).show("%.1f"),
@@ -168,7 +169,7 @@ final class RequestCosts {
       this.requests = requests;
     }
 
-    void add(boolean isMeasured) {
+    void runRound(boolean isMeasured) {
       variant.prepare().run();
       var before = variant.node().process().cpu();
       long requestsOfRound = requests.run();

@@ -19,8 +19,8 @@ public interface Directory {
   Optional<List<Instance>> service(String namespace, String name);
 
   /**
-   * Returns the names of the services that have an instance at this address, such as {@code
-   * orders.service}: without the domain.
+   * Returns the services that have an instance at this address, as DNS names without the domain,
+   * such as {@code orders.service}.
    *
    * @param address IPv4 or IPv6, as text
    */

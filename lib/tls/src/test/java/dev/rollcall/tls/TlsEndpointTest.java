@@ -106,8 +106,8 @@ class TlsEndpointTest {
   }
 
   /**
-   * The subject is free text, and the owner of an address controls the result of its reverse
-   * lookup.
+   * Neither the subject's CN nor reverse DNS may identify a host: the CN is free text, and the
+   * owner of an IP address controls its PTR record.
    */
   @Test
   void hostIsCheckedAgainstAlternativeNamesOnly() {
@@ -199,9 +199,12 @@ class TlsEndpointTest {
     assertThat(warnings).singleElement().asString().contains("does not exist");
   }
 
-  /** A resumed session is not checked again. */
+  /**
+   * TLS skips certificate checks when it resumes a session, so a change of CA must invalidate the
+   * cached sessions.
+   */
   @Test
-  void sessionEndsWithItsAuthority() throws IOException {
+  void sessionIsNotResumedAfterItsCaIsRemoved() throws IOException {
     var next = TestAuthority.named("next");
     var files = files(authority.issue(directory, "node"));
     var endpoint = TlsEndpoint.open(files);
@@ -215,7 +218,7 @@ class TlsEndpointTest {
   }
 
   @Test
-  void sessionEndsWithItsCertificate() throws SSLException {
+  void sessionIsNotResumedAfterItsCertificateExpires() throws SSLException {
     var server =
         TlsEndpoint.open(files(authority.issue(directory, "node")))
             .ofServer(ClientAuth.REQUIRE, TlsEndpoint.FOR_CLIENTS);

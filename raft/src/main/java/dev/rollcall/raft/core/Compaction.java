@@ -42,7 +42,7 @@ final class Compaction {
     long firstUnsafe =
         Math.min(compactable, Math.min(log.commitIndex(), durability.durableIndex())) + 1;
     long first = Math.min(firstUnsafe, Math.min(firstToKeep, firstForPeers));
-    if (first <= log.previous().index() + 1) {
+    if (first <= log.lastDropped().index() + 1) {
       return false;
     }
     log.dropBefore(first);

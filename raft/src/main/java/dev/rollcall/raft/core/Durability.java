@@ -180,7 +180,7 @@ final class Durability {
     if (!mustWrite()) {
       return Optional.empty();
     }
-    long from = Math.max(unwrittenFrom, log.previous().index() + 1);
+    long from = Math.max(unwrittenFrom, log.lastDropped().index() + 1);
     List<Entry> entries =
         from > log.lastIndex()
             ? List.of()

@@ -73,7 +73,7 @@ final class Follower {
     long bound = Math.min(previous.index(), log.lastIndex());
     // Dropped entries are committed, so they match.
     long mayMatch =
-        Math.max(log.previous().index(), log.lastWithTermAtMost(previous.term(), bound));
+        Math.max(log.lastDropped().index(), log.lastWithTermAtMost(previous.term(), bound));
     out.send(
         leader,
         new AppendEntriesResponse(term, false, mayMatch, log.term(mayMatch), previous.index()));
@@ -85,10 +85,10 @@ final class Follower {
    * from the new leader yet.
    */
   private boolean contradictsSnapshot(List<Entry> entries) {
-    EntryId last = log.previous();
+    EntryId dropped = log.lastDropped();
     for (Entry entry : entries) {
-      if (entry.index() >= last.index()) {
-        return entry.index() == last.index() && entry.term() != last.term();
+      if (entry.index() >= dropped.index()) {
+        return entry.index() == dropped.index() && entry.term() != dropped.term();
       }
     }
     return false;

@@ -6,12 +6,12 @@ import java.util.List;
  * The current log: its last entries are in memory, and the others on disk ({@link LogReader}).
  *
  * <pre>
- *   … previous | first … tail.first - 1 | tail.first … last index
- *   dropped    |  on disk only          |  in memory (the last ones may not be on disk yet)
+ *   … lastDropped | first … tail.first - 1 | tail.first … last index
+ *   dropped       |  on disk only          |  in memory (the last ones may not be on disk yet)
  * </pre>
  *
- * <p>Of the dropped entries, only the id of the last one is known, {@code previous}. Some dropped
- * entries may still be on disk, but they are not read.
+ * <p>Of the dropped entries, only the id of the last one is known, {@code lastDropped}. Some
+ * dropped entries may still be on disk, but they are not read.
  *
  * <p>Invariants: indexes are consecutive; terms never decrease along the log; the commit index
  * never decreases and is never above the last index; entries up to the commit index are never
@@ -31,7 +31,7 @@ final class RaftLog {
   private final Outbox out;
   private final EntryRing tail;
   private final LogSizeEstimate sizes = new LogSizeEstimate();
-  private EntryId previous;
+  private EntryId lastDropped;
   private EntryId last;
   private long commitIndex;
 
@@ -43,14 +43,14 @@ final class RaftLog {
     this.out = out;
     long lastIndex = reader.lastIndex();
     this.tail = new EntryRing(lastIndex + 1);
-    this.previous = idOnDisk(reader.firstIndex() - 1);
+    this.lastDropped = idOnDisk(reader.firstIndex() - 1);
     this.last = idOnDisk(lastIndex);
     Invariant.check(
         restored.commitIndex() <= lastIndex,
         "commit %d > last %d in the recovered log",
         restored.commitIndex(),
         lastIndex);
-    this.commitIndex = Math.max(restored.commitIndex(), previous.index());
+    this.commitIndex = Math.max(restored.commitIndex(), lastDropped.index());
   }
 
   private EntryId idOnDisk(long index) {
@@ -61,8 +61,8 @@ final class RaftLog {
    * The last dropped entry, before the first one in this log; {@link EntryId#NONE} when nothing was
    * dropped.
    */
-  EntryId previous() {
-    return previous;
+  EntryId lastDropped() {
+    return lastDropped;
   }
 
   EntryId last() {
@@ -92,40 +92,43 @@ final class RaftLog {
    * index, the entry must be committed: dropped entries are too, so it is the same entry.
    */
   boolean contains(EntryId id) {
-    return id.index() < previous.index()
+    return id.index() < lastDropped.index()
         || (id.index() <= last.index() && term(id.index()) == id.term());
   }
 
-  /** Term of the entry at {@code index}, which is not before {@link #previous}; 0 for index 0. */
+  /**
+   * Term of the entry at {@code index}, which is not before {@link #lastDropped}; 0 for index 0.
+   */
   long term(long index) {
     if (index == last.index()) {
       return last.term();
     }
-    if (index == previous.index()) {
-      return previous.term();
+    if (index == lastDropped.index()) {
+      return lastDropped.term();
     }
     Invariant.check(index < last.index(), "term of %d, beyond last %d", index, last.index());
     if (index >= tail.first()) {
       return tail.at(index).term();
     }
-    Invariant.check(index > previous.index(), "term of %d, known from %d", index, previous.index());
+    Invariant.check(
+        index > lastDropped.index(), "term of %d, known from %d", index, lastDropped.index());
     return reader.term(index);
   }
 
   /**
    * The highest index, up to {@code bound}, whose term is not above {@code term}; an index before
-   * {@link #previous} if that entry was dropped. Used to find out where two logs match: if the
+   * {@link #lastDropped} if that entry was dropped. Used to find out where two logs match: if the
    * other log has {@code term} at {@code bound}, it cannot contain the entries above the result,
    * because terms never decrease along a log.
    */
   long lastWithTermAtMost(long term, long bound) {
-    if (bound < previous.index()) {
+    if (bound < lastDropped.index()) {
       return bound;
     }
-    if (previous.term() > term) {
-      return previous.index() - 1;
+    if (lastDropped.term() > term) {
+      return lastDropped.index() - 1;
     }
-    long low = previous.index();
+    long low = lastDropped.index();
     long high = bound;
     while (low < high) {
       long middle = low + (high - low + 1) / 2;
@@ -153,7 +156,7 @@ final class RaftLog {
   void dropBefore(long first) {
     Invariant.check(
         first - 1 <= commitIndex, "dropping entries before %d, commit %d", first, commitIndex);
-    previous = idAt(first - 1);
+    lastDropped = idAt(first - 1);
     while (tail.first() < first && tail.first() < tail.end()) {
       tail.dropFirst();
     }
@@ -168,7 +171,7 @@ final class RaftLog {
     tail.clear(start.index() + 1);
     sizes.clear();
     recent = Slice.EMPTY;
-    previous = start;
+    lastDropped = start;
     last = start;
     out.trace(new TraceEvent.Restarted(start));
     commitTo(start.index());
@@ -217,11 +220,11 @@ final class RaftLog {
    */
   Slice slice(long from, long to, long bytesMax) {
     Invariant.check(
-        previous.index() < from && from <= to && to <= last.index(),
+        lastDropped.index() < from && from <= to && to <= last.index(),
         "slice %d to %d of %s to %s",
         from,
         to,
-        previous,
+        lastDropped,
         last);
     if (from < tail.first()) {
       return readSlice(from, Math.min(to, tail.first() - 1), bytesMax);

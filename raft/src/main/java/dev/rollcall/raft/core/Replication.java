@@ -171,7 +171,7 @@ final class Replication {
   }
 
   private void checkSnapshotNeeded(Progress peer) {
-    long first = log.previous().index() + 1;
+    long first = log.lastDropped().index() + 1;
     if (peer.updateLogStart(first)) {
       out.trace(new TraceEvent.SnapshotNeeded(peer.peer(), first));
     }
@@ -190,7 +190,7 @@ final class Replication {
       long commit = peer.heartbeatCommit(log.commitIndex());
       out.send(peer.peer(), new Heartbeat(term, commit, round, agreed));
       if (peer.isFetchingSnapshot()) {
-        out.send(peer.peer(), new InstallSnapshot(term, log.previous()));
+        out.send(peer.peer(), new InstallSnapshot(term, log.lastDropped()));
       }
     }
     return round;

@@ -131,8 +131,8 @@ final class DropPrefixTest {
   }
 
   /**
-   * After the first segment is dropped, the second one is the first, but the log cannot begin with
-   * it.
+   * A crash after segment 1 is dropped leaves segment 2 as the oldest file. The entry before
+   * segment 2 was replaced, so recovery must skip that segment.
    */
   @Test
   void crashWhileDroppingSkipsASegmentWithWhichTheLogCannotBegin() throws IOException {
@@ -206,7 +206,7 @@ final class DropPrefixTest {
    * must not look like batches of the tail.
    */
   @Test
-  void entriesThatAStartCutsOffDoNotReappearFromASpareFile() throws IOException {
+  void entriesTruncatedDuringRecoveryDoNotReappearFromASpareFile() throws IOException {
     appendUntil(segments -> segments == 3);
     log.dropPrefix(expected.lastIndex());
     append(commands(1, expected.lastIndex() + 1, "forced"));
@@ -217,8 +217,8 @@ final class DropPrefixTest {
     List<BatchPosition> positions = WrittenLog.positions(disk);
     BatchPosition torn = positions.get(positions.size() - 2);
     for (long step = 0; step < 12; step++) {
-      // The first start reads everything from the page cache; after the crash, the disk has a torn
-      // write.
+      // The first open reads intact data from the page cache. The power fails during that open, so
+      // the second open finds the batch torn.
       MemoryDisk copy = disk.copy(Seeds.generator(step));
       copy.crash(Loss.NOTHING);
       copy.endPowerAfter(step);

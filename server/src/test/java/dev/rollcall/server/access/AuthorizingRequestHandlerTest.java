@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /** Tests authorization with the access rules in a local store, without other nodes. */
 class AuthorizingRequestHandlerTest {
   private static final Caller READER = new Caller("grpc", "reader", "127.0.0.1:1");
-  private static final Need READ_ORDERS = Need.someOf(Right.READ, "default");
+  private static final Need READ_ANY_SERVICE = Need.someOf(Right.READ, "default");
 
   private final RegistryStore store = RegistryStore.open(new MemoryOrderedStore());
   private final AuditLog audit = AuditLog.open(Optional.empty(), Clock.SYSTEM);
@@ -145,7 +145,9 @@ class AuthorizingRequestHandlerTest {
           }
         };
     var call = new Call(READER, Clock.SYSTEM.nanoTime() + 1_000_000_000L);
-    assertThat(new AuthorizingRequestHandler(outdatedHandler, authorizer).permit(call, READ_ORDERS))
+    assertThat(
+            new AuthorizingRequestHandler(outdatedHandler, authorizer)
+                .permit(call, READ_ANY_SERVICE))
         .isCompleted();
   }
 
@@ -184,27 +186,28 @@ class AuthorizingRequestHandlerTest {
       edit(new AccessEdit.SetMode(mode));
       for (String host : List.of("10.0.0.7", "[fd00::7]", "fd00:0:0:0:0:0:0:7", "")) {
         var remote = new Caller("grpc", "", host + ":1");
-        assertThat(handler.permits(remote, READ_ORDERS)).as(host).isFalse();
+        assertThat(handler.permits(remote, READ_ANY_SERVICE)).as(host).isFalse();
         var call = new Call(remote, Clock.SYSTEM.nanoTime() + 1_000_000_000L);
         assertThat(handler.renew(call, List.of(1L))).isCompletedExceptionally();
         assertThat(handler.read(call, new Consistency.Any())).isCompletedExceptionally();
-        assertThat(required.permit(remote).allows(READ_ORDERS)).isFalse();
-        assertThatThrownBy(() -> required.permit(remote).require(READ_ORDERS))
+        assertThat(required.permit(remote).allows(READ_ANY_SERVICE)).isFalse();
+        assertThatThrownBy(() -> required.permit(remote).require(READ_ANY_SERVICE))
             .hasMessageContaining("access-required", "registryctl access enforce");
-        assertThat(handler.permits(remote.withCredential(root), READ_ORDERS)).isTrue();
+        assertThat(handler.permits(remote.withCredential(root), READ_ANY_SERVICE)).isTrue();
       }
       for (String host : List.of("127.0.0.1", "[::1]", "0:0:0:0:0:0:0:1")) {
-        assertThat(handler.permits(new Caller("http", "", host + ":1"), READ_ORDERS)).isTrue();
+        assertThat(handler.permits(new Caller("http", "", host + ":1"), READ_ANY_SERVICE)).isTrue();
       }
     }
     edit(new AccessEdit.SetMode(AccessMode.ENFORCE));
     allowReader();
-    assertThat(handler.permits(new Caller("grpc", "reader", "10.0.0.7:1"), READ_ORDERS)).isTrue();
+    assertThat(handler.permits(new Caller("grpc", "reader", "10.0.0.7:1"), READ_ANY_SERVICE))
+        .isTrue();
   }
 
   /**
-   * An expired token can renew leases for another day, so that expired tokens do not remove all
-   * instances.
+   * A token can still renew leases for a day after it expires. Otherwise all instances that use it
+   * would expire with it.
    */
   @Test
   void tokenThatExpiredLongAgoCannotRenewLeases() {
@@ -227,7 +230,7 @@ class AuthorizingRequestHandlerTest {
     var call = new Call(READER, Clock.SYSTEM.nanoTime() + 1_000_000_000L);
     assertThat(
             new AuthorizingRequestHandler(new StoppedRequestHandler(), authorizer)
-                .permit(call, READ_ORDERS))
+                .permit(call, READ_ANY_SERVICE))
         .isCompletedExceptionally();
   }
 }

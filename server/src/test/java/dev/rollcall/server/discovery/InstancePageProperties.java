@@ -153,6 +153,7 @@ class InstancePageProperties {
     ResolveResponse page(ResolveRequest.Builder request) {
       var page =
           InstancePage.of(request.build()).from(table.service(SERVICE), HISTORY, new FilterWork());
+      // Both parts hold instances of this page: head() decoded ones, further() pre-encoded ones.
       return new ResolveResult(page.head().build(), page.further()).message();
     }
 
@@ -176,8 +177,9 @@ class InstancePageProperties {
     }
 
     /**
-     * Returns whether the client's locality has this number of parts, and the instance has the same
-     * ones. An empty part matches any.
+     * Returns whether the localities match down to this depth: 1 is the region, 2 the zone, 3 the
+     * sub-zone. The client's part at that depth must be set. Its wider parts match anything if they
+     * are empty.
      */
     private static boolean isNear(Locality client, Locality instance, int parts) {
       List<String> expected = List.of(client.getRegion(), client.getZone(), client.getSubZone());

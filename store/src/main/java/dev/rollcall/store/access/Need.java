@@ -78,7 +78,7 @@ public record Need(
     return new Need(List.of(right), foldedNamespace, prefix.toLowerCase(Locale.ROOT), Extent.ALL);
   }
 
-  /** A right for any name in a namespace. */
+  /** A right for at least one service or key in a namespace, whichever it is. */
   public static Need someOf(Right right, String foldedNamespace) {
     return new Need(List.of(right), foldedNamespace, "", Extent.SOME);
   }

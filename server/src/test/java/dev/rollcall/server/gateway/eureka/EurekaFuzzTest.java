@@ -81,7 +81,7 @@ public final class EurekaFuzzTest implements FuzzTargets {
         requireEqual(encode(InstanceReader.read(wire, APP, NOW_MILLIS), WireFormat.JSON), json);
       }
     }
-    ListedFields.require(WRITER.write(registered(read), Action.ADDED));
+    EurekaInstanceSchema.assertParseable(WRITER.write(registered(read), Action.ADDED));
   }
 
   private static String encode(Registration read, WireFormat format) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * eureka-client 2.0.6 (JacksonJson) refuse a whole list if one field is unknown to them or has
  * another type.
  */
-final class ListedFields {
+final class EurekaInstanceSchema {
   private static final String TEXT = "\".*\"";
   private static final String INTEGER = "-?[0-9]{1,10}";
   private static final String MILLIS = "-?[0-9]{1,18}";
@@ -66,9 +66,9 @@ final class ListedFields {
   private static final Map<String, Pattern> AMAZON_DATA_CENTER =
       patterns(Map.of("@class", "\"com.netflix.appinfo.AmazonInfo\"", "name", "\"Amazon\""));
 
-  private ListedFields() {}
+  private EurekaInstanceSchema() {}
 
-  static void require(JsonObject instance) {
+  static void assertParseable(JsonObject instance) {
     for (var field : instance.entrySet()) {
       String name = field.getKey();
       if (OBJECT_FIELDS.containsKey(name)) {
