@@ -23,7 +23,7 @@ final class BlockingCalls implements BlockingCaller {
     this.callTimeout = callTimeout;
   }
 
-  /** Later requests throw {@link IllegalStateException}. */
+  /** Closes this caller: later requests throw {@link IllegalStateException}. */
   void close() {
     isClosed = true;
   }

@@ -54,12 +54,16 @@ final class Callbacks implements Executor, AutoCloseable {
         });
   }
 
-  /** Returns callbacks on the program's own executor, which runs tasks one at a time in order. */
+  /**
+   * Returns callbacks on the program's own executor, which must run tasks one at a time in order.
+   */
   static Callbacks on(Executor executor) {
     return new Callbacks(executor, executor, () -> {});
   }
 
-  /** The executor for listeners of a lost lock or lease, which run immediately. */
+  /**
+   * The executor for listeners of a lost lock or lease, which must not wait for other callbacks.
+   */
   Executor losses() {
     return task -> losses.execute(() -> runLogged(task));
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * The settings of a client. Immutable.
  *
- * @param endpoints host:port of nodes, at least one unless there is a directory
- * @param directory lists further nodes
+ * @param endpoints host:port of nodes; at least one unless {@code directory} lists nodes
+ * @param directory finds further nodes, for example in DNS
  * @param namespace default namespace of names
  * @param callTimeout timeout of a blocking call with all its retries. With a short timeout, calls
  *     fail during elections; with a long one, callers wait

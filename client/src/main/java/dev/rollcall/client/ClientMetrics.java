@@ -16,10 +16,10 @@ public interface ClientMetrics {
   ClientMetrics NONE = new ClientMetrics() {};
 
   /**
-   * A request to a node of the registry has ended. Each retry on another node is an event of its
-   * own. Called on the client's thread.
+   * Records a finished attempt of a request to a node of the registry. Each retry is a separate
+   * attempt. Called on the client's thread.
    *
-   * @param method such as {@code Register}
+   * @param method name of the gRPC method, such as {@code Register}
    * @param node host:port
    * @param failure cause of the failure; empty on success
    */
@@ -34,8 +34,8 @@ public interface ClientMetrics {
   default void cached(String service, int instances, CacheState state) {}
 
   /**
-   * The same event with the filter of the cache, for programs that have several caches of one
-   * service.
+   * Like {@link #cached(String, int, CacheState)}, with the filter of the cache, for programs that
+   * have several caches of one service. By default calls that method.
    *
    * @param filter of the cache; empty when it has all instances of the service
    */
@@ -46,12 +46,15 @@ public interface ClientMetrics {
   /** The state of a registration has changed. Called on the client's thread. */
   default void registered(String service, String instanceId, RegistrationState state) {}
 
-  /** A call to an instance has ended. Called on the thread that reported it to its target. */
+  /**
+   * A call to an instance has ended. Called on the thread that reported the end of the call to the
+   * balancer.
+   */
   default void called(Choice choice, Outcome outcome, Duration took) {}
 
   /**
-   * A balancer has ejected an instance for a time. Called on the thread that reported its last
-   * failure.
+   * A balancer has ejected an instance for a time. Called on the thread whose report of a call
+   * caused the ejection.
    */
   default void ejected(Choice choice, Duration time) {}
 }

@@ -31,10 +31,10 @@ public final class ClientTls {
   }
 
   /**
-   * Uses the trust and the certificate of an SSL context of the application, such as that of a
-   * framework.
+   * Uses the trusted CAs and the client certificate of the application's own SSL context, for
+   * example one from a framework.
    *
-   * @param contexts called for each new connection, on a thread that must not block
+   * @param contexts called for each new connection; must not block
    */
   public static ClientTls of(Supplier<SSLContext> contexts) {
     return new ClientTls(contexts);
@@ -54,7 +54,7 @@ public final class ClientTls {
   /**
    * Presents a client certificate to the nodes.
    *
-   * @param key the file with the private key; may be the same file
+   * @param key the file with the private key; may be the certificate's file
    * @throws IllegalStateException when an SSL context provides the certificate
    */
   public ClientTls showing(Path certificate, Path key) {

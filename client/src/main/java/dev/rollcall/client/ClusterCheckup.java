@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a checkup of the cluster by one node, with advice.
+ * The result of a cluster checkup, which one node makes: findings with advice.
  *
  * @param members in order of their ids
  * @param findings the worst first

@@ -17,8 +17,8 @@ public sealed interface Consistency {
   }
 
   /**
-   * A read of state that is at most this old: within the lag, the node has received a message from
-   * its leader, and has applied all entries that it knew then.
+   * A read of state that is at most this old: at most {@code lag} ago, the node received a message
+   * from its leader and had applied all entries known at that time.
    */
   static Consistency maxLag(Duration lag) {
     return new MaxLag(lag);

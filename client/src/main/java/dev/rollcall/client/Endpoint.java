@@ -40,7 +40,7 @@ public record Endpoint(String name, String protocol, String host, int port, bool
    * Reads {@code [name=]protocol://host:port}; IPv6 in brackets. Without a name the protocol is the
    * name. {@code https} and {@code grpcs} mean http and grpc with TLS.
    *
-   * @throws RegistryException.InvalidRequest when the text is anything else
+   * @throws RegistryException.InvalidRequest when the text has another form
    */
   public static Endpoint parse(String text) {
     int scheme = text.indexOf("://");
@@ -74,7 +74,7 @@ public record Endpoint(String name, String protocol, String host, int port, bool
 
   /**
    * {@code protocol://host:port}, with {@code https} and {@code grpcs} for http and grpc over TLS;
-   * {@code tcp} stands in for an empty protocol.
+   * an empty protocol is written as {@code tcp}.
    */
   public String url() {
     String secured = protocol + "s";

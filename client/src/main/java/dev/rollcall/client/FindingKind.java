@@ -10,11 +10,14 @@ public enum FindingKind {
   REGISTERED,
   /** The lease that keeps the instance registered. */
   LEASE,
-  /** The instance's lease was not renewed in time; only the guard against mass expiry keeps it. */
+  /**
+   * The instance's lease was not renewed in time; only the guard against mass expiry or the
+   * service's floor keeps the instance.
+   */
   SUSPECT,
   /** The status that the instance reports of itself. */
   REPORTED,
-  /** The instance drains, or terminates. */
+  /** The instance is draining or terminating. */
   LIFECYCLE,
   /** An operator overrides the reported status. */
   OVERRIDE,

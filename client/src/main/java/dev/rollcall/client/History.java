@@ -48,7 +48,7 @@ public final class History {
     ResolveResponse first = call(request.build());
     Map<String, ServiceInstance> instances = new LinkedHashMap<>();
     Lookups.add(instances, first);
-    // The other pages are of the same revision, even if another node returns them.
+    // Request the other pages at the revision of the first, because another node may return them.
     request.setAtRevision(first.getAsOfRevision());
     lookupRequest.setConsistency(
         WireCodec.encode(Consistency.minRevision(first.getAsOfRevision())));

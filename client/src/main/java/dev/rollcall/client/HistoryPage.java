@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param revisions in the requested order
  * @param nextPageToken token for the next page; absent on the last page
- * @param oldestRevision the oldest revision in the change log; 1 means that the log is complete
+ * @param oldestRevision the oldest revision in the change log; 1 means that no change was compacted
  * @param oldestTime time of that revision; empty while the change log is empty
  */
 public record HistoryPage(

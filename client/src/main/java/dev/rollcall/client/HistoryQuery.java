@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param from only changes at or after this time, by the cluster's clock
  * @param to only changes at or before this time
  * @param isOldestFirst whether the oldest changes come first; otherwise the newest do
- * @param pageSize revisions per page, 1 to 10,000; 0 leaves it to the server
+ * @param pageSize revisions per page, 1 to 10,000; 0 for the server's default
  * @param pageToken token from the previous page; empty for the first page
  * @param consistency consistency of the read
  */

@@ -1,7 +1,7 @@
 package dev.rollcall.client;
 
 /**
- * An override of an instance, which need not be registered.
+ * A status override, with the instance to which it applies. The instance need not be registered.
  *
  * @param override the status and its origin
  */

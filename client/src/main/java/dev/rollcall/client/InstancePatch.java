@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Fields of an instance to change; empty ones stay as they are.
+ * The fields of an instance to change. An empty optional leaves its field unchanged.
  *
  * @param metadata replaces all metadata
  * @param tags replace all tags
- * @param expectedRevision mod revision that the instance must have, else {@link
- *     Reason#REVISION_MISMATCH}; 0 means any
+ * @param expectedRevision mod revision that the instance must have; 0 means any. With another
+ *     revision the update fails with {@link Reason#REVISION_MISMATCH}
  */
 public record InstancePatch(
     Optional<InstanceStatus> status,

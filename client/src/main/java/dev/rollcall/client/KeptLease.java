@@ -2,7 +2,7 @@ package dev.rollcall.client;
 
 /**
  * A lease that this client renews about three times per TTL until the handle, or the client, is
- * closed. After that it expires with its TTL. Thread-safe.
+ * closed. The lease then expires at the end of its TTL. Thread-safe.
  */
 public final class KeptLease implements AutoCloseable {
   private final long id;

@@ -18,14 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Grants leases that carry many instances ({@link RegistryClient#registerUnder}), for agents and
- * scripts. A program that registers itself uses {@link RegistryClient#register} instead. Returned
- * by {@link RegistryClient#leases}; thread-safe.
+ * Grants leases that many instances can share ({@link RegistryClient#registerUnder}), for agents
+ * and scripts. A program that registers itself uses {@link RegistryClient#register} instead.
+ * Returned by {@link RegistryClient#leases}; thread-safe.
  */
 public final class Leases {
   /**
-   * The TTL that is assumed until the first renewal returns the true one: the shortest that is
-   * allowed.
+   * The shortest allowed TTL. The client assumes it until the first renewal returns the lease's
+   * actual TTL.
    */
   private static final Duration TTL_UNKNOWN = Duration.ofMillis(InstanceRules.TTL_MILLIS_MIN);
 

@@ -1,6 +1,6 @@
 package dev.rollcall.client;
 
-/** The stage of an instance's life. */
+/** The lifecycle stage of an instance. */
 public enum Lifecycle {
   /** The instance takes requests. */
   ACTIVE,

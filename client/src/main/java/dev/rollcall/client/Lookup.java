@@ -9,8 +9,7 @@ package dev.rollcall.client;
  *     Reason#INVALID_FILTER}
  * @param subset only instances of this subset of the service's spec; empty for all. An unknown
  *     subset is refused with {@link Reason#SUBSET_NOT_FOUND}
- * @param healthyOnly whether to return only instances that get traffic, which are those with status
- *     UP
+ * @param healthyOnly whether to return only instances whose effective status is UP
  * @param endpoint only instances that have an endpoint of this name; empty for all. Their other
  *     endpoints are returned too
  * @param near place of the caller: instances of its sub-zone come first, then those of its zone,
@@ -54,7 +53,7 @@ public record Lookup(
     return new Lookup(service, filter, name, healthyOnly, endpoint, near, limit, consistency);
   }
 
-  /** Returns a copy for only the instances that are to get traffic. */
+  /** Returns a copy for only the instances whose effective status is UP. */
   public Lookup withHealthyOnly() {
     return new Lookup(service, filter, subset, true, endpoint, near, limit, consistency);
   }

@@ -25,8 +25,8 @@ import java.util.Optional;
 /** Sends lookups and reads all pages of the responses. Thread-safe; all methods block. */
 final class Lookups {
   /**
-   * How often a service is read again when it changes between two pages. The last result is
-   * accepted even if its pages are of different revisions.
+   * The highest number of attempts to read a service that changes between two pages. The last
+   * result is accepted even if its pages are of different revisions.
    */
   private static final int ATTEMPTS_MAX = 3;
 
@@ -59,11 +59,13 @@ final class Lookups {
   private Optional<ResolvedService> attempt(Lookup lookup, boolean isLast) {
     ResolveRequest.Builder request = request(lookup);
     ResolveResponse first = call(request.build());
-    // By id: an instance whose locality changes between two pages may be on both.
+    // A map by id removes duplicates: an instance whose locality changes between two pages may be
+    // on both.
     Map<String, ServiceInstance> instances = new LinkedHashMap<>();
     add(instances, first);
-    // Another node may return the next page: it must not be older than the first one, and needs no
-    // further quorum round. Reads that accept an older state keep their consistency.
+    // Another node may return the next page. A minimum revision ensures that this page is not older
+    // than the first, without another quorum round. Reads that accept an older state keep their
+    // consistency.
     if (!acceptsLag(lookup.consistency())) {
       request.setConsistency(WireCodec.encode(Consistency.minRevision(first.getServiceRevision())));
     }

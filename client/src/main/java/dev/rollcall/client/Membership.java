@@ -71,7 +71,7 @@ public final class Membership {
   }
 
   /**
-   * Changes the addresses of a member, before it is started with them.
+   * Changes the addresses of a member. Call this before the member starts with the new addresses.
    *
    * @param peerAddress host:port where its peers will reach it
    * @param clientAddress host:port where clients will reach it
@@ -87,7 +87,7 @@ public final class Membership {
   }
 
   /**
-   * Hands the leadership to another voter.
+   * Transfers the leadership to another voter.
    *
    * @param nodeId empty for the voter with the longest log
    */

@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>directExecutor: responses are parsed on the network thread and passed to the event loop,
  *       without a thread pool in between.
- *   <li>HTTP/2 pings after 10 s without data (the minimum in gRPC), with a timeout of 3 s: a watch
- *       without changes detects a node that failed without closing the connection.
+ *   <li>HTTP/2 pings after 10 s without data (the minimum in gRPC), with a timeout of 3 s: even an
+ *       idle watch then detects a node that failed without closing the connection.
  *   <li>no retries by gRPC: the client decides which request is safe to retry, and on which node.
- *   <li>responses up to 64 MiB: all instances of the largest service in one response.
- *   <li>no proxy: a proxy of the JVM is meant for the web, and would block the client or carry
- *       every watch.
+ *   <li>responses up to 64 MiB: all instances of the largest service fit into one response.
+ *   <li>no proxy: the JVM's proxy is meant for web traffic. It would either block the client's
+ *       connections, or have to carry every watch.
  *   <li>no idle timeout: streams stay open as long as the client.
  *   <li>a separate network thread: gRPC's shared threads stop a second after the last channel is
  *       closed, and a process that exits earlier waits for them.
@@ -39,7 +39,7 @@ final class NettyChannels implements ChannelFactory, AutoCloseable {
   private final SingleThreadFactory thread =
       new SingleThreadFactory(new DefaultThreadFactory("rollcall-network", true));
 
-  // Netty 4.1, which many applications use, does not have the replacement of this class.
+  // This class is deprecated, but many applications use Netty 4.1, which lacks its replacement.
   @SuppressWarnings("deprecation")
   private final EventLoopGroup network = new NioEventLoopGroup(1, thread);
 

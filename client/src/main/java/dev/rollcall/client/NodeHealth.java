@@ -11,11 +11,12 @@ import java.util.Optional;
  * @param started start of the process, by the clock of its machine
  * @param diskFreeBytes free space
  * @param diskTotalBytes size of the disk
- * @param diskLowBytes free space below which the node refuses registrations while it leads
- * @param isDiskLow whether the node refuses registrations because its disk is nearly full
- * @param isMemoryLow whether the node refuses registrations because its memory is nearly full
+ * @param diskLowBytes free space below which the node, as leader, refuses writes that add data
+ * @param isDiskLow whether the node refuses writes that add data because its disk is nearly full
+ * @param isMemoryLow whether the node refuses writes that add data because its memory is nearly
+ *     full
  * @param forceTime average duration of the latest syncs of the log
- * @param certificateEnd when the first of its certificates expires; absent without TLS
+ * @param certificateEnd earliest expiry time of the node's certificates; absent without TLS
  * @param isCertificateBad whether a certificate has expired, expires soon, or is refused by other
  *     members
  * @param lastBackup time of the last complete backup from this node since its start; absent when

@@ -8,9 +8,9 @@ public enum NodeRole {
   PRE_CANDIDATE,
   /** The node requests votes. */
   CANDIDATE,
-  /** The node leads. */
+  /** The node is the leader. */
   LEADER,
-  /** The node receives the log without a vote. */
+  /** The node receives the log, but does not vote. */
   LEARNER,
   /** A role that only newer servers know. */
   UNKNOWN

@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param version version of the node's software
  * @param featureLevel feature level of the cluster, as far as the node knows
  * @param featureLevelSupported highest feature level that its software supports
- * @param clockAhead how far its wall clock is ahead of those of a majority; negative when behind
+ * @param clockAhead how far the node's wall clock is ahead of the clocks of a majority of the
+ *     members; negative when behind
  * @param health health of the node; absent from nodes of version 0.2.0 and before
  */
 public record NodeStatus(

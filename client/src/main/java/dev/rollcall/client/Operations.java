@@ -49,9 +49,9 @@ import java.util.function.Function;
 /**
  * Operations on the cluster, on services, and on instances that other processes registered.
  * Returned by {@link RegistryClient#operations}; thread-safe. All methods block, for at most the
- * call timeout. All but checkups use the client's namespace. Writes whose outcome is unknown throw
- * {@link RegistryException.Indeterminate}; they can be repeated, except those that expect a
- * revision.
+ * call timeout. Operations on services and instances use the client's namespace. Writes whose
+ * outcome is unknown throw {@link RegistryException.Indeterminate}; it is safe to repeat them,
+ * unless they have an expected revision.
  */
 public final class Operations {
   private final BlockingCaller caller;
@@ -125,8 +125,8 @@ public final class Operations {
   }
 
   /**
-   * Drains an instance as it was registered or looked up, as {@link #drain(String, String,
-   * Duration)} does.
+   * Drains an instance like {@link #drain(String, String, Duration)}, but only the incarnation that
+   * a registration or lookup returned.
    *
    * @throws RegistryException.Refused when a process has registered the instance again since then
    */
@@ -167,7 +167,8 @@ public final class Operations {
   }
 
   /**
-   * Changes fields of an instance as it was registered or looked up.
+   * Changes fields of an instance, but only of the incarnation that a registration or lookup
+   * returned.
    *
    * @return the instance after the change
    * @throws RegistryException.Refused when a process has registered the instance again since then
@@ -197,7 +198,7 @@ public final class Operations {
    * instance need not be registered.
    *
    * @param origin the operator and the reason
-   * @param ttl after which the override ends by itself, 1 s to 366 days; empty means never
+   * @param ttl time after which the override expires, 1 s to 366 days; empty means never
    * @return the new override
    */
   public StatusOverride setOverride(
@@ -231,7 +232,9 @@ public final class Operations {
         .getExisted();
   }
 
-  /** All overrides, in order of service and instance id, page by page. */
+  /**
+   * Returns all overrides, in order of service and instance id. The timeout applies to each page.
+   */
   public List<InstanceOverride> overrides(Consistency consistency) {
     var overrides = new ArrayList<InstanceOverride>();
     ListOverridesRequest request =
@@ -253,8 +256,8 @@ public final class Operations {
   /**
    * Replaces the whole spec of a service.
    *
-   * @param expectedRevision mod revision that the present spec must have, 0 when there must be
-   *     none; else {@link Reason#REVISION_MISMATCH}. Empty means any
+   * @param expectedRevision mod revision that the current spec must have; 0 if no spec may exist;
+   *     empty for any. With another revision the call fails with {@link Reason#REVISION_MISMATCH}
    * @return the new spec
    */
   public ServiceSpec putSpec(ServiceSpec spec, OptionalLong expectedRevision) {

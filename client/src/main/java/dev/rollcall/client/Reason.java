@@ -5,17 +5,19 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The reason why a request failed. The client itself adds the last two. */
+/**
+ * The reason why a request failed. The client itself sets {@link #UNREACHABLE} and {@link #OTHER}.
+ */
 public enum Reason {
-  /** Namespace, service or instance id outside the rules. */
+  /** The namespace, service name or instance id is not valid. */
   INVALID_NAME,
   /** An instance needs at least one endpoint. */
   ENDPOINT_REQUIRED,
   /** More than 16 endpoints. */
   TOO_MANY_ENDPOINTS,
-  /** Endpoint host, port, protocol or name outside the rules. */
+  /** The host, port, protocol or name of an endpoint is not valid. */
   INVALID_ENDPOINT,
-  /** Metadata over 64 pairs or 16 KiB, or a key outside the rules. */
+  /** Metadata over 64 pairs or 16 KiB, or a metadata key that is not valid. */
   METADATA_TOO_LARGE,
   /** More than 64 tags, or a tag outside 1 to 128 bytes. */
   INVALID_TAGS,
@@ -33,13 +35,13 @@ public enum Reason {
   VALUE_TOO_LARGE,
   /** No such key. */
   KEY_NOT_FOUND,
-  /** One request would delete more than 1,000 keys, or read more than 1 MiB. */
+  /** One request would delete more than 1,000 keys or 4 MiB, or read more than 1 MiB. */
   TOO_MANY_KEYS,
-  /** The stream, the connection or the node has its highest number of watches. */
+  /** The stream, the connection or the node has reached its limit of watches. */
   TOO_MANY_WATCHES,
   /** The filter has a syntax error, is too long, or is nested too deeply. */
   INVALID_FILTER,
-  /** The request breaks a rule without a separate reason; the message describes it. */
+  /** The request breaks a rule that has no reason of its own; the message describes the rule. */
   INVALID_REQUEST,
   /** No such instance. */
   INSTANCE_NOT_FOUND,
@@ -54,13 +56,16 @@ public enum Reason {
   REQUEST_TOO_OLD,
   /** The client session has ended. */
   SESSION_EXPIRED,
-  /** The lease already has 1,000 instances. */
+  /** The lease already has 1,000 instances, 1,000 keys, or 4 MiB of keys. */
   LEASE_FULL,
   /** The node has too many requests in flight. */
   OVERLOADED,
-  /** The leader's disk is nearly full: no registrations until it has room. */
+  /** The leader's disk is nearly full: writes that add data are refused until there is space. */
   DISK_LOW,
-  /** The leader's memory is nearly full: no registrations until it has room. */
+  /**
+   * The memory of the leader or another member is nearly full: writes that add data are refused
+   * until there is space.
+   */
   MEMORY_LOW,
   /** No leader with a quorum was found in time. */
   NO_QUORUM,
@@ -84,9 +89,9 @@ public enum Reason {
   MEMBER_NOT_WAITING,
   /** Another change of the members was in progress. */
   CHANGE_UNDER_WAY,
-  /** The change does not fit the present members. */
+  /** The change is not possible with the current members, such as removing the last voter. */
   INVALID_CHANGE,
-  /** The record is not at the expected revision: it was changed since then. */
+  /** The record does not have the expected revision: another write has changed it. */
   REVISION_MISMATCH,
   /** The service has no spec. */
   SPEC_NOT_FOUND,

@@ -149,7 +149,7 @@ public final class RegistryClient implements AutoCloseable {
 
   /**
    * Registers an instance and keeps it registered until the handle, or the client, is closed. Does
-   * not block: the returned handle has the state.
+   * not block: the returned handle reports the state of the registration.
    *
    * @param ttl time for which the instance stays registered after its last keepalive: 1 s to 24 h
    * @throws RegistryException.InvalidRequest when the TTL or the instance breaks a rule
@@ -198,8 +198,8 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * Registers an instance under an existing lease, of {@link #leases} or of another registration.
-   * The client does not register it again when that lease is lost. Blocks.
+   * Registers an instance under an existing lease: one from {@link #leases}, or that of another
+   * registration. The client does not register it again when that lease is lost. Blocks.
    *
    * @return the instance as registered
    */
@@ -309,8 +309,8 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * Removes an instance, whatever its incarnation. Blocks. For operators: a program closes its
-   * {@link Registration} instead, which would otherwise register the instance again.
+   * Removes an instance, whatever its incarnation. Blocks. For operators. A program closes its
+   * {@link Registration} instead, because an open handle would register the instance again.
    *
    * @return the revision of the removal
    */
@@ -319,7 +319,7 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * Removes an instance as it was registered or looked up. Blocks.
+   * Removes an instance, but only the incarnation that a registration or lookup returned. Blocks.
    *
    * @return the revision of the removal
    * @throws RegistryException.Refused when a process has registered the instance again since then
@@ -383,9 +383,9 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * Returns the instances that match the lookup. Blocks, for at most the call timeout per MiB. Many
-   * instances need several requests; when the service changes between two of them, the client
-   * starts again, a few times, so that the result is of one revision ({@link
+   * Returns the instances that match the lookup. Blocks, for at most the call timeout per MiB. A
+   * large service needs several requests. If it changes between two of them, the client starts
+   * again, up to twice, to get a result from a single revision ({@link
    * ResolvedService#isOneRevision}).
    */
   public ResolvedService resolve(Lookup lookup) {
@@ -420,16 +420,16 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * All services that have instances or a spec and whose names start with the prefix, page by page.
-   * Blocks, for each page at most the call timeout.
+   * Returns all services that have instances or a spec and whose names start with the prefix.
+   * Blocks, for at most the call timeout per page.
    */
   public List<ServiceSummary> listServices(String prefix) {
     return listAllServices(ServiceQuery.prefix(prefix));
   }
 
   /**
-   * All services that match the query, from its page on. Blocks, for each page at most the call
-   * timeout.
+   * Returns all services that match the query, starting at the query's page token. Blocks, for at
+   * most the call timeout per page.
    */
   public List<ServiceSummary> listAllServices(ServiceQuery query) {
     return lookups.allServices(query);
@@ -465,7 +465,7 @@ public final class RegistryClient implements AutoCloseable {
     return new History(caller, lookups);
   }
 
-  /** Changes of the cluster's members. */
+  /** Returns the operations that change the cluster's members. */
   public Membership membership() {
     return new Membership(caller::call, callTimeout);
   }
@@ -481,9 +481,9 @@ public final class RegistryClient implements AutoCloseable {
   }
 
   /**
-   * Saves a snapshot of the registry into a backup file. It does not slow down other requests, and
-   * may come from a node that is behind. Blocks until the file is complete; the call timeout
-   * applies only until the first data arrive.
+   * Saves a snapshot of the registry into a backup file. This does not slow down other requests.
+   * The snapshot may come from a node that is behind the leader. Blocks until the file is complete;
+   * the call timeout applies only until the first data arrive.
    *
    * @param file path of the backup, which appears there once it is complete, verified and durable
    * @param mayReplace whether to replace an existing file
@@ -543,8 +543,8 @@ public final class RegistryClient implements AutoCloseable {
 
   /**
    * Deregisters the instances of all handles, releases locks and leaderships, and closes everything
-   * else. Blocks for at most the close timeout, even when interrupted, and then a few seconds until
-   * the client's threads have stopped. A second call does nothing.
+   * else. Waits at most the close timeout for the registry, even when interrupted. Then waits up to
+   * a few seconds for the client's threads to stop. A second call does nothing.
    */
   @Override
   public void close() {

@@ -42,7 +42,7 @@ public final class RegistryClientBuilder {
    * node, and again, at most every 5 s, when no known node responds. {@code
    * dns://SERVER[:PORT]/NAME} selects the DNS server.
    *
-   * @throws IllegalArgumentException when the text is anything else
+   * @throws IllegalArgumentException when the text has another form
    */
   public RegistryClientBuilder endpoints(String value) {
     if (DnsName.isSpelled(value)) {
@@ -55,8 +55,8 @@ public final class RegistryClientBuilder {
   }
 
   /**
-   * The zone that the program runs in: the client prefers nodes that DNS lists for it. Used only
-   * with {@code dns:}; by default unknown.
+   * The zone that the program runs in: the client prefers the nodes that DNS lists for this zone.
+   * Used only with {@code dns:}; by default unknown.
    */
   public RegistryClientBuilder zone(String value) {
     zone = value;
@@ -107,8 +107,8 @@ public final class RegistryClientBuilder {
   }
 
   /**
-   * Sends the token from a file, which other users must not be able to read. It is read again when
-   * it changes, and when a node refuses the token.
+   * Sends the token from a file, which other users must not be able to read. The client reads the
+   * file again when it changes, and when a node refuses the token.
    */
   public RegistryClientBuilder tokenFile(Path value) {
     tokenFile = value;
@@ -154,7 +154,7 @@ public final class RegistryClientBuilder {
 
   /**
    * Keeps a copy of each service cache in this directory. If the registry does not respond within a
-   * second after the start of the program, the cache begins with the copy. By default there are no
+   * second after a cache is created, the cache is filled from its copy. By default there are no
    * copies. Each cluster needs a separate directory.
    */
   public RegistryClientBuilder cacheDirectory(Path value) {

@@ -55,8 +55,8 @@ public abstract sealed class RegistryException extends RuntimeException {
 
   /**
    * A write got no response in time: it may have been executed, or may still be. If the registry
-   * refused a retry, the cause is that refusal. Repeating it is safe for registrations and
-   * deregistrations, which have an incarnation. A repeated write of keys is executed as a new
+   * refused a retry, {@link #getCause} is that refusal. It is safe to repeat a registration or
+   * deregistration, because it has an incarnation. A repeated write of keys is executed as a new
    * write; make it safe with an expected revision or a comparison.
    */
   public static final class Indeterminate extends RegistryException {
@@ -142,9 +142,9 @@ public abstract sealed class RegistryException extends RuntimeException {
   }
 
   /**
-   * The response came from another cluster than the client's first response. If the request was a
-   * write, the other cluster may have executed it. Correct the client's endpoints: they contain
-   * nodes of different clusters.
+   * The response came from a different cluster than the client's first response did. If the request
+   * was a write, the other cluster may have executed it. Correct the client's endpoints: they
+   * contain nodes of different clusters.
    */
   public static final class WrongCluster extends RegistryException {
     private static final long serialVersionUID = 1L;

@@ -14,14 +14,14 @@ import java.util.Optional;
  * @param serviceRevision revision of the last change in this service, 0 when it never had one
  * @param lag maximum age of the state: time since the node last received a message from a leader
  *     and had applied all entries known then; 0 for a linearizable read
- * @param isOneRevision whether all instances are of {@code serviceRevision}. False only for a large
- *     service that changed between the requests in each attempt: for instances that changed in that
- *     time, the result has either the old or the new state. A {@link RegistryClient#cache} is
- *     always of one revision
+ * @param isOneRevision whether all instances are as of {@code serviceRevision}. False only if a
+ *     large service changed between two pages in every attempt to read it. An instance that changed
+ *     meanwhile then has either its old or its new state. A {@link RegistryClient#cache} always
+ *     shows a single revision
  * @param spec the spec of the service, as of {@code serviceRevision}
- * @param isGuarded whether the namespace's guard is engaged, because too many leases were not
- *     renewed at the same time: {@linkplain Standing#isSuspect suspect} instances may be gone.
- *     {@link Operations#guard} has the details
+ * @param isGuarded whether the namespace's guard is engaged, because too many leases missed their
+ *     renewal at about the same time: {@linkplain Standing#isSuspect suspect} instances may be
+ *     gone. {@link Operations#guard} has the details
  */
 public record ResolvedService(
     String service,

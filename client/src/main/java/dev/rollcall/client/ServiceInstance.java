@@ -80,7 +80,8 @@ public final class ServiceInstance {
   }
 
   /**
-   * Namespace of the service; empty for the client's namespace until the instance is registered.
+   * Namespace of the service. Before the instance is registered it may be empty, which means the
+   * client's namespace.
    */
   public String namespace() {
     return namespace;
@@ -163,7 +164,8 @@ public final class ServiceInstance {
 
   /**
    * Checks the rules that were added after the first release, as {@link RegistryClient#register}
-   * does. Instances from the registry may break these rules: they may have been registered before.
+   * does. Instances from the registry may break these rules, if they were registered before the
+   * rules existed.
    *
    * @throws RegistryException.InvalidRequest when the registry would refuse to register it
    */

@@ -7,7 +7,7 @@ package dev.rollcall.client;
  * @param filter only services that match this expression, such as {@code labels.team == pay and
  *     instances > 0}; empty for all. The registry refuses an invalid filter with {@link
  *     Reason#INVALID_FILTER}
- * @param pageSize services per page, 1 to 10,000; 0 leaves it to the server (1,000)
+ * @param pageSize services per page, 1 to 10,000; 0 for the server's default (1,000)
  * @param pageToken token from the previous page; empty for the first page
  * @param consistency consistency of the read
  */

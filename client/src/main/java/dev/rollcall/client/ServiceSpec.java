@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings that operators give a service, which need not have instances. The registry validates
- * them.
+ * The settings that operators give a service. The service need not have instances. The registry
+ * validates the settings.
  *
  * @param namespace namespace of the service; empty for the client's namespace
  * @param labels labels with a value, in order of key; the limits are those of an instance's
  *     metadata
  * @param defaultTtl TTL of registrations that do not set one; empty for the registry's default
- * @param floor number of instances that stay registered even when their leases are not renewed; 0
- *     means none
+ * @param floor minimum number of instances that stay registered even when their leases are not
+ *     renewed; 0 means none
  * @param loadBalancing suggested load balancing
  * @param subsets filters by name, in order of name
  * @param createRevision revision of the spec's creation; 0 before the registry has stored it
@@ -60,7 +60,7 @@ public record ServiceSpec(
         namespace, service, labels, defaultTtl, instances, loadBalancing, subsets, 0, 0);
   }
 
-  /** Returns a copy with this hint. */
+  /** Returns a copy with this suggested load balancing. */
   public ServiceSpec withLoadBalancing(LoadBalancing hint) {
     return new ServiceSpec(namespace, service, labels, defaultTtl, floor, hint, subsets, 0, 0);
   }

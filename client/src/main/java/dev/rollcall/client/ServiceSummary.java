@@ -7,8 +7,8 @@ import java.util.TreeMap;
 /**
  * One service in a list.
  *
- * @param namespace namespace of the service, spelled as in its spec, or without one as in its first
- *     registration
+ * @param namespace namespace of the service, in upper and lower case as in the service's spec;
+ *     without a spec, as in its first registration
  * @param service name of the service, spelled in the same way
  * @param instances number of instances, whatever their status
  * @param revision revision of the last change in this service

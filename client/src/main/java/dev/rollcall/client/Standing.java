@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param cause cause of the effective status
  * @param drainDeadline time when a draining instance becomes TERMINATING, by the cluster's clock
  * @param override status that an operator has set
- * @param isSuspect whether the lease was not renewed, and the guard keeps the instance because too
- *     many leases were not renewed at the same time
+ * @param isSuspect whether the lease was not renewed in time, and only the guard against mass
+ *     expiry or the service's floor keeps the instance
  */
 public record Standing(
     InstanceStatus effectiveStatus,

@@ -6,12 +6,12 @@ public enum StatusCause {
   REPORTED,
   /** An operator has set the status. */
   OVERRIDE,
-  /** The instance drains. */
+  /** The instance is draining. */
   DRAINING,
-  /** The instance terminates. */
+  /** The instance is terminating. */
   TERMINATING,
   /**
-   * The instance reported the status, but its lease and many others were not renewed: prefer other
+   * The instance reported the status, but its lease was not renewed in time: prefer other
    * instances.
    */
   SUSPECT,

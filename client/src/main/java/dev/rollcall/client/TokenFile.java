@@ -23,9 +23,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.regex.Pattern;
 
 /**
- * Sends the token from a file with each call. Checks the file at most once a second, and before the
- * next call after a node has refused the token, so that it can be replaced while the program runs.
- * When the file cannot be read, the last valid token stays in use. Thread-safe.
+ * Sends the token from a file with each call. The file can be replaced while the program runs: it
+ * is checked at most once a second, and also after a node has refused the token. When the file
+ * cannot be read, the last valid token stays in use. Thread-safe.
  */
 final class TokenFile implements ClientInterceptor {
   private static final System.Logger LOG = System.getLogger("dev.rollcall.client");

@@ -34,8 +34,8 @@
  * <p>Guarantees:
  *
  * <ul>
- *   <li>A cache keeps its instances while the registry is unreachable, and its state contains the
- *       time since when.
+ *   <li>A cache keeps its instances while the registry is unreachable, and its state says when it
+ *       was last up to date.
  *   <li>A cache never shows an older state after it switches to another node.
  *   <li>Choosing an instance never waits for the network.
  *   <li>A slow listener does not delay keepalives, which use another thread.

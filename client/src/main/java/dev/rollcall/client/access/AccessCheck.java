@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param role {@code anonymous} for callers without a token or certificate
  * @param isAllowed whether the rules grant the right, even if they are not enforced
- * @param reason the grant that gives the right, or why none does, in one line
+ * @param reason one line that names the grant that gives the right, or explains why no grant does
  * @param grants all grants of the role
  */
 public record AccessCheck(

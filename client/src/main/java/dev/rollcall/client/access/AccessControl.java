@@ -42,7 +42,8 @@ public final class AccessControl {
   /**
    * Returns the role of a caller, and whether it has a right.
    *
-   * @param role the role to check, which needs the right ADMIN; empty for this client's own role
+   * @param role the role to check; empty for this client's own role. Naming a role needs the right
+   *     ADMIN
    * @param wanted the right to check; empty to request the role only
    */
   public AccessCheck check(Optional<String> role, Optional<Grant> wanted) {
@@ -78,7 +79,8 @@ public final class AccessControl {
   /**
    * Returns the first token, which has all rights.
    *
-   * @param endpoint endpoint of the node whose data directory contains the key, on the same machine
+   * @param endpoint host:port of the node whose data directory contains the key; the node must run
+   *     on this machine
    */
   public NewToken init(String endpoint, String key) {
     var answer =
@@ -151,7 +153,7 @@ public final class AccessControl {
   }
 
   /**
-   * Gives a new token to a role, which may have several.
+   * Creates a token for a role. A role may have several tokens.
    *
    * @param ttl empty for a token that does not expire
    */

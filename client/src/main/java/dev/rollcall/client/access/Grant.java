@@ -5,8 +5,8 @@ package dev.rollcall.client.access;
  *
  * @param namespace namespace of the scope, or {@code *} for all; empty with BACK_UP, ADMIN and
  *     AS_ROLE
- * @param name name of a service or a key, or a prefix and {@code *}; with AS_ROLE, the name of a
- *     role
+ * @param name name of a service or a key, or a prefix followed by {@code *}; with AS_ROLE, the name
+ *     of a role
  */
 public record Grant(Right right, String namespace, String name) {
   /** Returns a grant for the whole cluster. */

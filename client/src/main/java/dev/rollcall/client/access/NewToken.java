@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public record NewToken(String text, String id, Optional<Instant> expires) {
   /**
-   * Writes the token to a file that only its owner can read, and replaces an existing one. Clients
+   * Writes the token to a file that only its owner can read. Replaces an existing file. Clients
    * that use this file switch to the new token.
    */
   public void writeTo(Path file) throws IOException {

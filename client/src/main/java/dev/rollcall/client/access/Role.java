@@ -3,7 +3,8 @@ package dev.rollcall.client.access;
 import java.util.List;
 
 /**
- * A role. Callers with its token, its password or a certificate with its name have its rights.
+ * A role. A caller has the role's rights if it presents one of the role's tokens, its password, or
+ * a certificate with its name.
  *
  * @param name in lower case
  */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Attempts {
   /**
-   * If a policy picks an instance that was already tried this many times in a row, it is assumed to
-   * have no other one.
+   * The highest number of picks per attempt. If all of them return instances that were already
+   * tried, the policy is assumed to have no other instance.
    */
   private static final int PICKS_MAX = 16;
 
@@ -32,7 +32,8 @@ public final class Attempts {
     /**
      * Returns an instance that can be called; null when there is none.
      *
-     * @param times number of picks before this one that returned an instance already tried
+     * @param times number of earlier picks for this attempt, each of which returned an instance
+     *     that was already tried
      */
     @Nullable Target next(int times, @Nullable Target avoid);
   }
@@ -139,9 +140,9 @@ public final class Attempts {
   }
 
   /**
-   * Reserves an instance and a part of the retry budget for another attempt, when the current one
-   * is slow. If this returns true, cancel the current attempt: the call continues at the reserved
-   * instance. Otherwise continue to wait. Can be called on any thread.
+   * Reserves an instance and a part of the retry budget for another attempt. Call this when the
+   * current attempt is slow. If this returns true, cancel the current attempt: the call continues
+   * at the reserved instance. Otherwise continue to wait. Can be called on any thread.
    */
   public synchronized boolean reserve() {
     if (reserved == null && retries.isRepeatable()) {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses an instance of a service for each call. The instance is UP, and has a weight above 0 and
- * a suitable endpoint. Thread-safe; does not use the network.
+ * Chooses an instance of a service for each call. Only instances that are UP and have a weight
+ * above 0 and a suitable endpoint are chosen. Thread-safe; does not use the network.
  */
 public interface Balancer {
   /** Returns the next instance, or empty when none can be called. */
@@ -49,8 +49,8 @@ public interface Balancer {
   @Nullable Target stay(String instanceId);
 
   /**
-   * Calls an instance and reports the outcome to it. Retries at other instances as far as {@code
-   * retries} allows.
+   * Calls an instance and reports the outcome to its {@link Target}. Retries at other instances as
+   * far as {@code retries} allows.
    *
    * @param key as for {@link #pick(long, Target)}
    * @return the last response, even if it is an error
@@ -88,7 +88,7 @@ public interface Balancer {
     return attempts(retries).callAsync(call);
   }
 
-  /** Begins a call without a key for an HTTP client that cancels slow requests. */
+  /** Begins a call without a key. For HTTP clients that cancel slow attempts. */
   default Attempts attempts(Retries retries) {
     return new Attempts((times, avoid) -> pick(avoid), retries);
   }
@@ -107,8 +107,8 @@ public interface Balancer {
   }
 
   /**
-   * Returns a builder for a balancer over any list of instances. Return the same object while the
-   * list does not change: that is fastest.
+   * Returns a builder for a balancer over any list of instances. The balancer is fastest if the
+   * supplier returns the same list object until the instances change.
    */
   static BalancerBuilder over(Supplier<List<ServiceInstance>> instances) {
     return new BalancerBuilder(new ListSource(instances));

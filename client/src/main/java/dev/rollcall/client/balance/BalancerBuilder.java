@@ -65,8 +65,8 @@ public final class BalancerBuilder {
   /**
    * Chooses only among these instances, for a program that manages its own connections.
    *
-   * @param ids whether each instance can be reached now, by id; all others are ignored. Return the
-   *     same object while nothing changes
+   * @param ids whether each instance can be reached now, by id. Instances that are not in the map
+   *     are ignored. The supplier should return the same map object while nothing changes
    */
   public BalancerBuilder among(Supplier<Map<String, Boolean>> ids) {
     reachable = new Reachable(ids);
@@ -81,7 +81,8 @@ public final class BalancerBuilder {
   }
 
   /**
-   * The policy; by default that of the service's spec, or {@link Policy#LEAST_REQUEST} without one.
+   * The policy; by default that of the service's spec, or {@link Policy#LEAST_REQUEST} if the spec
+   * sets none.
    */
   public BalancerBuilder policy(Policy value) {
     policy = value;
@@ -100,8 +101,8 @@ public final class BalancerBuilder {
   /**
    * The place where the caller runs, as with {@link #near(Locality)}.
    *
-   * @param ownService the instances of the calling service, whose number in each zone the balancer
-   *     uses as the number of callers there
+   * @param ownService the instances of the calling service. The balancer counts them to get the
+   *     number of callers in each zone
    */
   public BalancerBuilder near(Locality place, ServiceCache ownService) {
     near = place;
@@ -111,8 +112,8 @@ public final class BalancerBuilder {
   }
 
   /**
-   * The tier of an instance: higher tiers get calls only when too few instances of the lower ones
-   * are up. By default all are in one tier.
+   * Assigns each instance to a tier. The lowest number is preferred: a tier gets calls only when
+   * too few instances of the tiers before it are up. By default all instances are in one tier.
    */
   public BalancerBuilder priority(ToIntFunction<ServiceInstance> value) {
     priority = value;

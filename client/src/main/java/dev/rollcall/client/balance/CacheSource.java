@@ -30,7 +30,10 @@ final class CacheSource implements Source {
       return !(cache.state() instanceof CacheState.Empty);
     }
 
-    /** Returns whether the subset has this filter and its cache is ready. */
+    /**
+     * Returns whether the subset needs no update: it has this filter, and no previous cache is due
+     * to be closed.
+     */
     boolean isSettled(String wanted) {
       return filter.equals(wanted) && (before == null || !isFilled());
     }

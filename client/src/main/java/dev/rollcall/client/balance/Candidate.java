@@ -23,8 +23,8 @@ record Candidate(
   }
 
   /**
-   * Returns whether the instance should take calls but cannot. A draining instance should not take
-   * calls.
+   * Returns whether the instance counts as lost capacity: it is down, out of service, unreachable
+   * or suspect. Being drained does not count, because that is planned.
    */
   boolean isMissing() {
     boolean isOut = instance.effectiveStatus() == InstanceStatus.OUT_OF_SERVICE;
@@ -34,7 +34,10 @@ record Candidate(
         || isSuspect();
   }
 
-  /** Returns whether the lease was not renewed, and the registry's guard keeps the instance. */
+  /**
+   * Returns whether the lease was not renewed, and only the guard or the service's floor keeps the
+   * instance.
+   */
   boolean isSuspect() {
     return instance.standing().isSuspect();
   }

@@ -4,10 +4,10 @@ import dev.rollcall.client.internal.transport.BoundedTime;
 import java.time.Duration;
 
 /**
- * The rule for ejecting failing instances. Each further ejection of an instance takes twice as
+ * The rule for ejecting failing instances. Each further ejection of an instance lasts twice as
  * long. An instance that refuses a connection is ejected immediately, for one second at first and
- * later for at most {@code base}. Such an instance takes no load, so all but the last one may be
- * ejected.
+ * later for at most {@code base}. Such instances serve no calls anyway, so {@code shareMax} does
+ * not limit their ejection; only the last instance is never ejected.
  *
  * @param failures number of consecutive failures after which an instance is ejected. An instance
  *     that fails far more often than the others is ejected too

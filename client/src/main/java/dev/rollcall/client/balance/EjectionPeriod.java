@@ -6,8 +6,8 @@ package dev.rollcall.client.balance;
  *
  * @param untilNanos end of the ejection
  * @param rampNanos length of the ramp
- * @param isUnreachable whether the instance refused a connection: then the ramp ends with the first
- *     successful call
+ * @param isUnreachable whether the instance refused a connection: then the first successful call
+ *     after the ejection ends the ramp
  */
 record EjectionPeriod(long untilNanos, long rampNanos, boolean isUnreachable) {
   boolean isEjected(long nowNanos) {

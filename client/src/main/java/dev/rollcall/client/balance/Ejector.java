@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Ejects failing instances within the limits of an {@link Ejection}, but never the last one.
- * Thread-safe; successful calls do not take the lock.
+ * Ejects failing instances within the limits of an {@link Ejection}, but never the last instance.
+ * Thread-safe; successful calls normally do not take the lock.
  */
 final class Ejector {
   private static final long REVIEW_INTERVAL_NANOS = 10_000_000_000L;
@@ -128,8 +128,8 @@ final class Ejector {
   }
 
   /**
-   * Records that an instance refused a connection. It takes no load, so ejecting it adds no load to
-   * the others: all instances but the last one may be ejected.
+   * Records that an instance refused a connection. It serves no calls anyway, so ejecting it adds
+   * no load to the others: all instances but the last one may be ejected.
    */
   void refused(InstanceTarget target, long now) {
     if (rule.failures() == 1 || rule.equals(Ejection.OFF)) {

@@ -17,8 +17,8 @@ final class FewestRequestsPicker implements Picker {
     double equalShares = 0;
     long random = pool.sharedState.random();
     for (int i = 0; i < pool.targets.length; i++) {
-      // An instance that cannot be called has no open calls. It is skipped, because it would
-      // otherwise be picked each time.
+      // Skip ejected instances: they have no open calls, so they would otherwise be picked each
+      // time.
       double load = pool.targets[i].isOpenToCalls() ? pool.load(i) : Double.POSITIVE_INFINITY;
       if (load < least) {
         least = load;

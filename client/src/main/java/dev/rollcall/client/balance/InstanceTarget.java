@@ -43,16 +43,16 @@ final class InstanceTarget implements Target {
   private volatile Optional<Choice> choice;
 
   /**
-   * The time since which the instance has been UP; empty if it never was. Used only by the thread
-   * that makes a plan.
+   * The time when the instance was first UP; empty if it never was. Used only by the thread that
+   * makes a plan.
    */
   private Optional<Long> upNanos = Optional.empty();
 
   private volatile int open;
 
   /**
-   * The number of failed or rejected calls since the last success, and the time until which they
-   * count as load.
+   * The number of failed or rejected calls since the last success. They count as load until {@link
+   * #failingUntilNanos}.
    */
   private volatile int recentFailures;
 
@@ -89,7 +89,7 @@ final class InstanceTarget implements Target {
     return choice.orElseThrow();
   }
 
-  /** Returns the choice as an optional, which is created only once. */
+  /** Returns the choice as a stored optional, so that a pick allocates nothing. */
   Optional<Choice> chosen() {
     return choice;
   }
@@ -218,7 +218,7 @@ final class InstanceTarget implements Target {
     }
   }
 
-  /** The time since the instance first was UP; 0 if it never was. */
+  /** The time elapsed since the instance was first UP; 0 if it never was. */
   long ageNanos(long nowNanos) {
     return upNanos.map(since -> nowNanos - since).orElse(0L);
   }

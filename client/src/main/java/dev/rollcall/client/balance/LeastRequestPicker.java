@@ -20,7 +20,8 @@ class LeastRequestPicker implements Picker {
     int first = draws.draw((int) random);
     int second = draws.draw((int) (random >>> Integer.SIZE));
     if (first == second) {
-      // With equal weights, compare with the next instance. Otherwise keep the weighted draw.
+      // Both draws hit the same instance. With equal weights, compare it with the next instance.
+      // Otherwise return it, so that the weights are respected.
       if (!draws.areEven()) {
         return first;
       }

@@ -4,9 +4,10 @@ import java.util.Arrays;
 
 /**
  * The lookup table of Maglev hashing: instances claim slots in turn, each in its own order, until
- * the table is full. Lookups take constant time, and the shares are as even as possible. Many
- * instances need a larger table, in which keys have other owners. To avoid moving all keys at the
- * same time, each further instance moves a few keys to the larger table.
+ * the table is full. Lookups take constant time, and the shares are as even as possible. A service
+ * with many instances needs a larger table, in which the keys have different owners. So that the
+ * keys do not all move at once, each instance beyond the smaller table's capacity moves a few of
+ * them to the larger table.
  *
  * <p>Eisenbud and others, "Maglev: A Fast and Reliable Software Network Load Balancer" (2016),
  * section 3.4.
@@ -37,7 +38,9 @@ final class Maglev implements HashOwners {
     larger = surplus > 0 ? table(SIZES[size + 1], ids, pool.weights) : new int[0];
   }
 
-  /** Returns the highest number of instances for a table size. */
+  /**
+   * Returns the number of instances that a table can serve alone, by its index in {@link #SIZES}.
+   */
   private static int capacity(int size) {
     return SIZES[size] / SLOTS_PER_INSTANCE;
   }

@@ -38,8 +38,9 @@ public enum Outcome {
    * its causes:
    *
    * <ul>
-   *   <li>{@link #NOT_SENT} if it means that the connection failed. The causes of other exceptions
-   *       are ignored: {@code IOException("no response", ConnectException)} is {@link #FAILED}
+   *   <li>{@link #NOT_SENT} if that exception means that the connection failed. The causes of that
+   *       first exception are ignored: {@code IOException("no response", ConnectException)} is
+   *       {@link #FAILED}
    *   <li>{@link #FAILED} for any other exception of these types
    *   <li>{@link #CANCELLED} if there is no such exception, or if there is an {@link
    *       InterruptedException}
@@ -47,8 +48,8 @@ public enum Outcome {
    *
    * <p>An exception does not contain the host. {@link #NOT_SENT} is therefore certain only when the
    * client connects to no other host: without redirects, proxies, or interceptors that send further
-   * requests. Otherwise report {@link #NOT_SENT} only when you know that the connection to the
-   * instance failed, and else {@link #FAILED} or {@link #CANCELLED}.
+   * requests. With any of these, report {@link #NOT_SENT} only when you know that the connection to
+   * the instance failed. If you do not know, report {@link #FAILED} or {@link #CANCELLED}.
    */
   public static Outcome of(Throwable failure) {
     List<Throwable> causes =

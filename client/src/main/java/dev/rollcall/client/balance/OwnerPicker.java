@@ -1,9 +1,10 @@
 package dev.rollcall.client.balance;
 
 /**
- * Picks the instance that owns a key, unless it has more than {@value #ALWAYS_ALLOWED} open calls
- * and more than 1.25 times its share. Then the key is hashed again: the same key always goes to the
- * same other instance, and the keys of an overloaded instance are spread over many others.
+ * Picks the instance that owns a key, unless it already has at least {@value #ALWAYS_ALLOWED} open
+ * calls and at least 1.25 times its share of all open calls. Then the key is hashed again: one key
+ * always overflows to the same second instance, and the keys of an overloaded instance are spread
+ * over many others.
  */
 final class OwnerPicker implements Picker {
   private static final double LOAD_FACTOR = 1.25;

@@ -1,10 +1,10 @@
 package dev.rollcall.client.balance;
 
 /**
- * A moving average of latencies. A slower response replaces it immediately, and it halves every 7
- * s. The average and the time of the last response are packed into one long, so that both change
- * atomically: the average as a float in the upper half, the time in units of 262 µs in the lower
- * one.
+ * A moving average of latencies. A response that is slower than the average replaces the average
+ * immediately. The average decays with a half-life of 7 s. The average and the time of the last
+ * response are packed into one long, so that both change atomically: the average as a float in the
+ * upper half, the time in units of 262 µs in the lower one.
  */
 final class PeakEwma {
   private static final int TICK_BITS = 18;
@@ -25,8 +25,9 @@ final class PeakEwma {
   }
 
   /**
-   * Returns the average after another response. A slower one replaces the average; a faster one has
-   * the weight by which the average has decayed since the last response.
+   * Returns the average after another response. A slower response replaces the average. A faster
+   * one is mixed in: its weight is the fraction by which the average has decayed since the last
+   * response.
    */
   static long after(long average, long nanos, long nowNanos) {
     double before = nanos(average);
@@ -58,7 +59,7 @@ final class PeakEwma {
    */
   private static double decay(long average, long nowNanos) {
     int age = (int) (ticks(nowNanos) - average);
-    // The time in the lower half overflows: a large negative difference means a long time.
+    // The 32-bit time wraps around: a large negative age means that the average is very old.
     double halvings = age < -TICKS_AHEAD_MAX ? HALVINGS_MAX : Math.max(0, age) / HALF_LIFE_TICKS;
     int whole = (int) halvings;
     if (whole >= HALVINGS_MAX) {

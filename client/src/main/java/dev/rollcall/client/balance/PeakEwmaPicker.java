@@ -11,7 +11,8 @@ final class PeakEwmaPicker extends LeastRequestPicker {
 
   @Override
   boolean isBetter(int place, int other) {
-    // Without measurements only the load is compared: otherwise the instance might never get calls.
+    // If an instance has no measured latency, compare only the load: otherwise that instance might
+    // never get calls.
     if (!pool.targets[place].isMeasured() || !pool.targets[other].isMeasured()) {
       return super.isBetter(place, other);
     }

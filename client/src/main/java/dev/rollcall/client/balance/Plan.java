@@ -24,7 +24,7 @@ record Plan(
    * @param reachable whether an instance can be reached, by id; empty when that is not known
    * @param isOverloaded whether more instances failed than may be ejected
    * @param validUntilNanos the time until which the plan is valid; empty when only a change of its
-   *     inputs ends it
+   *     inputs invalidates it
    */
   record Inputs(
       List<ServiceInstance> instances,

@@ -38,8 +38,8 @@ final class Planner {
   private final Map<RegistrationId, Long> missingSinceNanos = new HashMap<>();
 
   /**
-   * Whether the last plan was made from an up-to-date source: then instances that appear later are
-   * new.
+   * Whether the last plan was made from an up-to-date source. Only then do instances that appear
+   * later count as new, and get a slow start.
    */
   private boolean wasLive;
 
@@ -96,8 +96,7 @@ final class Planner {
   }
 
   /**
-   * Compares references first: mostly both are the same object, so that calls need not compare
-   * lists.
+   * Compares references first: usually both are the same object, so a pick need not compare lists.
    */
   @SuppressWarnings("ReferenceEquality")
   private static boolean isUnchanged(Object one, Object other) {
@@ -222,7 +221,7 @@ final class Planner {
     }
     boolean hasRest = end < 1 && addRange(ranges, rest, 1, policy);
     if (ranges.isEmpty()) {
-      addRange(ranges, candidates, 1, policy); // only instances with weight 0 are left
+      addRange(ranges, candidates, 1, policy); // only canaries with 0 percent can be called, if any
     } else if (!hasRest) {
       ranges.add(ranges.remove(ranges.size() - 1).withEnd(1));
     }

@@ -26,11 +26,14 @@ public enum Policy {
    * within seconds. Not for streams.
    */
   PEAK_EWMA(PeakEwmaPicker::new),
-  /** The owner of the key, by a hash ring; few keys move when an instance is added or removed. */
+  /**
+   * The instance that owns the call's key on a hash ring; few keys move when an instance is added
+   * or removed.
+   */
   RING_HASH(pool -> new OwnerPicker(pool, new RingHash(pool))),
   /**
-   * The owner of the key, by a Maglev table: faster and more even than the ring, but more keys
-   * move.
+   * The instance that owns the call's key in a Maglev table: faster and more even than the ring,
+   * but more keys move when the instances change.
    */
   MAGLEV(pool -> new OwnerPicker(pool, new Maglev(pool)));
 
@@ -53,7 +56,7 @@ public enum Policy {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns the policy of that name, in any case: {@code least_request}. */
+  /** Returns the policy of that name, such as {@code least_request}. Ignores case. */
   public static Optional<Policy> named(String name) {
     String constantName = name.strip().replace('-', '_').toUpperCase(Locale.ROOT);
     return Arrays.stream(values()).filter(policy -> policy.name().equals(constantName)).findFirst();

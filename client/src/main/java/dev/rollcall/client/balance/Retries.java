@@ -4,15 +4,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The rule for retries. Use one object for all calls to a service, since it holds their retry
- * budget: at most a tenth of the calls are retried, and a few more at the start, so that retries do
- * not overload a failing service. Calls that did not reach an instance have a separate, larger
- * budget: when a process fails, all calls that were being sent to it are retried immediately.
- * Thread-safe.
+ * budget: one retry per ten calls, plus a reserve of ten retries, so that retries do not overload a
+ * failing service. Calls that did not reach an instance have a separate, larger budget: when a
+ * process fails, all calls that were being sent to it are retried immediately. Thread-safe.
  */
 public final class Retries {
   private static final int ATTEMPTS = 3;
 
-  /** The tokens that a retry takes; each new call adds one. */
+  /** The number of tokens that a retry takes from the budget; each new call adds one token. */
   private static final int COST = 10;
 
   private static final int BUDGET_MAX = 10 * COST;
@@ -36,8 +35,8 @@ public final class Retries {
   }
 
   /**
-   * For all other calls: retries only after {@link Outcome#NOT_SENT}, from a response or a {@link
-   * NotSentException}.
+   * For all other calls: retries only if the attempt returns the outcome {@link Outcome#NOT_SENT}
+   * or throws a {@link NotSentException}.
    */
   public static Retries ofUnsent() {
     return new Retries(false, ATTEMPTS);
@@ -62,8 +61,8 @@ public final class Retries {
   }
 
   /**
-   * Adds a new call to the budget. Call this once per call, not for each attempt. For programs with
-   * their own retry loop.
+   * Credits the retry budget for a new call. Call this once per call, not for each attempt. For
+   * programs with their own retry loop.
    */
   public void began() {
     budget.getAndUpdate(now -> Math.min(now + 1, BUDGET_MAX));

@@ -46,8 +46,8 @@ final class RingHash implements HashOwners {
   }
 
   /**
-   * Sorts instances by their points. The low bits of each sorted number contain the instance's
-   * index.
+   * Sorts the points, together with their owners. The low bits of each point are replaced by its
+   * index before sorting, which identifies its owner afterwards.
    */
   private void sort(long[] all, int[] ownerOfPoint) {
     int count = points.length;

@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the instances of a service in turn, in proportion to their weights: those that are UP,
- * have a weight above 0 and a suitable endpoint. An instance with a reported failure is skipped for
- * a short time, so that callers use other instances before its lease expires. Each further failure
- * doubles that time; a success or a new registration ends it. When all instances have failed
- * recently, none is skipped. Thread-safe.
+ * Chooses the instances of a service in turn, in proportion to their weights. Only instances that
+ * are UP and have a weight above 0 and a suitable endpoint are chosen. An instance with a reported
+ * failure is skipped for a short time, so that callers use other instances before its lease
+ * expires. Each further failure doubles that time; a success or a new registration ends it. When
+ * all instances have failed recently, none is skipped. Thread-safe.
  *
  * @deprecated {@link Balancer#over(ServiceCache)} returns a balancer that uses the outcomes of all
  *     calls reported to it; with {@link Policy#ROUND_ROBIN} it picks the instances in turn.
@@ -48,8 +48,8 @@ public final class RoundRobin implements Balancer {
   }
 
   /**
-   * Returns a builder for a balancer over any list of instances. Return the same object while the
-   * list does not change: that is fastest.
+   * Returns a builder for a balancer over any list of instances. The balancer is fastest if the
+   * supplier returns the same list object until the instances change.
    */
   public static Builder over(Supplier<List<ServiceInstance>> instances) {
     return new Builder(Balancer.over(instances));
@@ -122,8 +122,8 @@ public final class RoundRobin implements Balancer {
 
     /**
      * The cooldown: the time for which an instance is skipped after its first failure; by default 2
-     * s. It grows up to 16 times with further failures. A short cooldown causes failed attempts;
-     * with a long one, working instances are not used.
+     * s. Each further failure doubles it, up to 16 times this value. A short cooldown causes failed
+     * attempts; with a long one, working instances are not used.
      */
     public Builder cooldown(Duration value) {
       if (value.isNegative()) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Picks the instances in turn. With different weights, an instance takes part only in some rounds,
- * evenly spread: their share is its weight relative to the largest weight.
+ * which are evenly spread. The share of these rounds is its weight divided by the largest weight.
  */
 final class RoundRobinPicker implements Picker {
   private static final long SCALE = 1 << 16;
@@ -31,7 +31,7 @@ final class RoundRobinPicker implements Picker {
     this.weights = weights;
     turn = new AtomicInteger((int) sharedState.random());
     // The random start respects the weights, because each change of the list creates a new picker:
-    // if the list changes often, most picks are the first of a picker.
+    // if the list changes often, most picks are the first pick of a new picker.
     long start = sharedState.random() >>> Integer.SIZE;
     while (weights != null && !takesPart(start, weights)) {
       start = Hashes.mix(start) >>> Integer.SIZE;
@@ -73,8 +73,8 @@ final class RoundRobinPicker implements Picker {
   }
 
   /**
-   * As many as there are instances: otherwise the instance after an ejected one would get all its
-   * calls.
+   * Returns the number of instances. With fewer picks, the instance after an ejected one would get
+   * all calls of the ejected one.
    */
   @Override
   public int attempts() {

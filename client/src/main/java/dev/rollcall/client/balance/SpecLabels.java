@@ -31,7 +31,10 @@ public final class SpecLabels {
         .toList();
   }
 
-  /** Returns the first problem in these labels of a spec, in one line; empty when all are valid. */
+  /**
+   * Returns the first problem in a spec's {@link #POLICY} and {@link #CANARY} labels, in one line;
+   * empty when both are valid.
+   */
   public static Optional<String> flaw(ServiceSpec spec) {
     String policies = spec.labels().get(POLICY);
     if (policies != null && policy(spec).isEmpty()) {

@@ -45,7 +45,8 @@ public final class Subset implements Stage {
     if (before.size() <= size || isOverloaded.getAsBoolean()) {
       return before;
     }
-    // The selection already respects the weights, so all selected instances get the same weight.
+    // The selection already respects the weights, so each selected instance gets an equal share of
+    // the total weight, unless its own weight is higher.
     double share = Stage.weight(before) / size;
     return before.stream()
         .map(candidate ->

@@ -8,12 +8,16 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Distributes calls over tiers in order: a tier takes all calls while more than 5 in 7 of its
- * instances are up; otherwise the next tier takes the rest. Suspect instances are the last tier,
- * unless more than half of all instances are suspect or missing.
+ * Distributes calls over tiers in order: a tier takes all calls while at least 5 in 7 of its
+ * instances are up. With fewer, it takes a share of the calls, and the next tier takes the rest.
+ * Suspect instances are the last tier, unless more than half of all instances are suspect or
+ * missing.
  */
 final class Tiers implements Stage {
-  /** A tier takes up to this multiple of its normal load before the next tier gets calls. */
+  /**
+   * Each instance of a tier takes up to this multiple of its normal load before the next tier gets
+   * calls.
+   */
   private static final double HEADROOM = 1.4;
 
   private static final double PANIC_SHARE = 0.5;

@@ -13,7 +13,10 @@ import java.util.function.Supplier;
  * callers of the zone. Only the rest goes to other zones with spare capacity.
  */
 final class Zones implements Stage {
-  /** With fewer instances, a single one would change the distribution too much. */
+  /**
+   * Below this number of instances zones are ignored, because a single instance would change the
+   * distribution too much.
+   */
   private static final int INSTANCES_MIN = 6;
 
   private final Zone own;

@@ -39,7 +39,7 @@ public final class CacheCopies implements AutoCloseable {
   private final EventLoop loop;
 
   /**
-   * Whether a cache has waited for the registry in vain, and no cache has been up to date since.
+   * Whether a cache's wait for the registry has timed out, and no cache has been up to date since.
    * Accessed only on the event loop.
    */
   private boolean isRegistryUnreachable;
@@ -74,7 +74,7 @@ public final class CacheCopies implements AutoCloseable {
     String file = service.toLowerCase(Locale.ROOT);
     String name = folder + "/" + file + (filter.isEmpty() ? "" : " " + filter);
     String part = filter.isEmpty() ? "" : "@" + hash(filter);
-    // Directory and file have suffixes, because a namespace may be named "..".
+    // The suffixes keep the path inside the root, even for a namespace named "..".
     return directory.map(
         root -> new Copy(root.resolve(folder + ".copies").resolve(file + part + ".copy"), name));
   }
@@ -141,7 +141,7 @@ public final class CacheCopies implements AutoCloseable {
       }
     }
 
-    /** Writes this view. Called only on the event loop. */
+    /** Writes this view if it is up to date. Called only on the event loop. */
     void flush(CacheView latest) {
       isWriteScheduled = false;
       if (latest.state().isLive()) {

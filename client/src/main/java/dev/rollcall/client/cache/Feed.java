@@ -96,7 +96,10 @@ abstract class Feed<V> implements StateListener {
     }
   }
 
-  /** Shows an old view as degraded until the registry responds. Called only on the event loop. */
+  /**
+   * Starts with an old view, such as a copy from disk, which is degraded until the registry
+   * responds. Called only on the event loop.
+   */
   final void begin(V old, String cause) {
     view = old;
     isLoaded = true;
@@ -193,7 +196,7 @@ abstract class Feed<V> implements StateListener {
     publishSoon();
   }
 
-  /** Publishes one view after all events that have already arrived. */
+  /** Schedules the next view behind the events already queued, so that they all become one view. */
   private void publishSoon() {
     if (!isPublishScheduled) {
       isPublishScheduled = true;

@@ -67,8 +67,9 @@ public final class KeyCache implements AutoCloseable {
   }
 
   /**
-   * Calls the listener on the client's callback thread with the current view: now, and after each
-   * change of the entries or the state. A slow listener skips intermediate views.
+   * Calls the listener on the client's callback thread with the current view: once at the start, or
+   * when the cache gets its first state, and after each change of the entries or the state. A slow
+   * listener skips intermediate views.
    */
   public synchronized void addListener(Consumer<KeyView> listener) {
     Objects.requireNonNull(listener, "listener");

@@ -42,8 +42,8 @@ public final class KeyCaches {
   }
 
   /**
-   * Closes all feeds, which also ends the calls that wait for their first states. Called only on
-   * the event loop.
+   * Closes all feeds, which also fails the callers that wait for a cache to become ready. Called
+   * only on the event loop.
    */
   public void close() {
     open.keySet().forEach(KeyFeed::closed);

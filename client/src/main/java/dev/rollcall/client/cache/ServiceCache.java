@@ -51,8 +51,8 @@ public final class ServiceCache implements AutoCloseable {
 
   /**
    * All known instances, with any status, in order of id. Immutable; the same object until an
-   * instance changes. When too many leases are not renewed at the same time, the instances with
-   * these leases stay in the cache and are {@linkplain dev.rollcall.client.Standing#isSuspect
+   * instance changes. When too many leases miss their renewal at about the same time, their
+   * instances stay in the cache and are {@linkplain dev.rollcall.client.Standing#isSuspect
    * suspect}.
    */
   public List<ServiceInstance> instances() {
@@ -111,7 +111,7 @@ public final class ServiceCache implements AutoCloseable {
 
   /**
    * Blocks until the first state has arrived. For a service without instances this takes a little
-   * longer, until a node that is in contact with its leader has confirmed it.
+   * longer, until a node that is in contact with its leader has confirmed that there are none.
    *
    * @return false after a timeout
    * @throws dev.rollcall.client.RegistryException.InvalidRequest when the registry refused the
@@ -144,8 +144,8 @@ public final class ServiceCache implements AutoCloseable {
   }
 
   /**
-   * Calls the listener on the client's callback thread when the kind of the state changes. A slow
-   * listener may miss short-lived states.
+   * Calls the listener on the client's callback thread when the state changes to another type, for
+   * example from {@code Live} to {@code Degraded}. A slow listener may miss short-lived states.
    */
   public synchronized void onStateChange(Consumer<CacheState> listener) {
     Objects.requireNonNull(listener, "listener");

@@ -81,8 +81,8 @@ public final class ServiceCaches {
   }
 
   /**
-   * Closes all feeds, which also ends the calls that wait for their first states. Called only on
-   * the event loop.
+   * Closes all feeds, which also fails the callers that wait for a cache to become ready. Called
+   * only on the event loop.
    */
   public void close() {
     synchronized (byName) {

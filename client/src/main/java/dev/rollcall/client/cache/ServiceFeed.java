@@ -135,7 +135,7 @@ final class ServiceFeed extends Feed<CacheView> implements WatchListener {
     super.fresh();
   }
 
-  /** Uses the copy also when the registry refuses the request. */
+  /** Falls back to the copy from disk when the registry refuses the watch. */
   @Override
   public void refused(RegistryException cause) {
     useCopy();
@@ -176,7 +176,7 @@ final class ServiceFeed extends Feed<CacheView> implements WatchListener {
   }
 
   /**
-   * Calls the listener if the view differs from the last delivered one. Called on the callback
+   * Calls the listener if the instances differ from the last delivered ones. Called on the callback
    * thread.
    */
   private static final class ChangeListener implements Consumer<CacheView> {
@@ -199,8 +199,8 @@ final class ServiceFeed extends Feed<CacheView> implements WatchListener {
   }
 
   /**
-   * Calls the listener if the view differs from the last delivered one. Called on the callback
-   * thread.
+   * Calls the listener if the state has another type than the last delivered one. Called on the
+   * callback thread.
    */
   private static final class StateListener implements Consumer<CacheView> {
     private final Consumer<CacheState> listener;

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
  */
 public final class ChangeFeed implements AutoCloseable {
   /**
-   * The limit for changes that wait for the listener. Above it, the client stops reading from the
-   * node.
+   * The limit for the size of the changes that wait for the listener. Above it, the client stops
+   * reading from the node.
    */
   private static final int WAITING_BYTES_MAX = 1 << 20;
 
@@ -47,7 +47,7 @@ public final class ChangeFeed implements AutoCloseable {
    */
   public record Position(long revision, String historyId) {}
 
-  /** Created by the client. The feed closes the watches. */
+  /** Creates a feed. It owns {@code watches}, and closes them when it ends. */
   ChangeFeed(
       EventLoop loop,
       Executor callbacks,

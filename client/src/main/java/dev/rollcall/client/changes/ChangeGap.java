@@ -9,7 +9,8 @@ package dev.rollcall.client.changes;
  * @param resumeRevision the first revision from which a feed can continue; changes before it are
  *     lost
  * @param registryRevision revision of the node that reported the gap. To miss no change, make a
- *     lookup with at least this revision, and continue from the revision after that of the lookup
+ *     lookup with this minimum revision, and continue the feed after the revision that the lookup
+ *     returns
  * @param historyId id of the history to which {@code resumeRevision} and {@code registryRevision}
  *     belong, in hexadecimal digits
  */

@@ -29,7 +29,8 @@ public interface ChangeListener {
   default void degraded(String cause) {}
 
   /**
-   * Called when some changes are no longer available, after all changes before them.
+   * Called when some changes are no longer available. All changes before the gap have been
+   * delivered.
    *
    * @return the revision to continue from, in the gap's history; empty ends the feed
    */
@@ -38,7 +39,8 @@ public interface ChangeListener {
   }
 
   /**
-   * Called at last, when the feed cannot continue; not when the feed or the client was closed.
+   * Called once, as the last call, when the feed cannot continue. Not called when the feed or the
+   * client is closed.
    *
    * @param cause has the reason COMPACTED or HISTORY_CHANGED after a gap; otherwise the reason why
    *     the registry refused the query

@@ -102,7 +102,7 @@ public record ChangeQuery(
     return from(revision, "");
   }
 
-  /** Returns a copy that begins at a revision of that history. */
+  /** Returns a copy that begins at a revision of the history with this id. */
   public ChangeQuery from(long revision, String history) {
     return new ChangeQuery(scope, name, instanceId, filter, hasPreviousValues, revision, history);
   }

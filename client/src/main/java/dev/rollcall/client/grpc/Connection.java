@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The connection to one instance, made by gRPC's {@code pick_first} to the first of its addresses
- * that accepts one. It is opened immediately, reopened when it fails, and never idle, so that it is
- * ready for the next call.
+ * The connection to one instance. gRPC's {@code pick_first} connects to the first of the instance's
+ * addresses that accepts a connection. The connection is opened immediately, reopened when it
+ * fails, and never idle, so that it is ready for the next call.
  */
 final class Connection {
   private final Runnable changed;

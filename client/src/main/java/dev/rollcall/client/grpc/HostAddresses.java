@@ -51,7 +51,7 @@ final class HostAddresses {
     return Set.copyOf(resolved.keySet());
   }
 
-  /** Removes all other hosts. */
+  /** Removes the addresses of all hosts except these. */
   void retainOnly(Set<String> hosts) {
     resolved.keySet().retainAll(hosts);
   }

@@ -38,8 +38,8 @@ final class InstanceBalancer extends LoadBalancer {
   private record Ready(Map<String, Boolean> ids, Map<String, SubchannelPicker> pickers) {}
 
   /**
-   * Accepts empty lists too, to report why there is no instance. Before gRPC 1.85, a balancer gets
-   * empty lists only if it returns true here.
+   * Accepts an empty list of addresses, so that this balancer can report why there is no instance.
+   * Before gRPC 1.85, a balancer gets empty lists only if it returns true here.
    */
   @Override
   @SuppressWarnings("deprecation")

@@ -40,9 +40,9 @@ public final class RegistryChannels implements AutoCloseable {
   }
 
   /**
-   * Registers a name resolver that uses this client, which has to stay open as long as channels use
-   * it. Needs no service files on the class path, so it also works in a fat JAR. New channels use
-   * the client that was registered last and is not closed.
+   * Registers a name resolver that uses this client. The client must stay open as long as channels
+   * use the resolver. Needs no service files on the class path, so it also works in a fat JAR. New
+   * channels use the client that was registered last and is not closed.
    */
   public static RegistryChannels register(RegistryClient client) {
     return register(client, settings -> settings);

@@ -202,7 +202,7 @@ final class ServiceResolver extends NameResolver {
     return groups;
   }
 
-  /** Resolves hosts, one lookup at a time, and retries failed ones after a pause. */
+  /** Resolves hosts unless a lookup is running, and retries those that fail after a pause. */
   private void resolveHosts(Set<String> hosts) {
     if (hosts.isEmpty() || isLookingUp) {
       return;
@@ -231,7 +231,8 @@ final class ServiceResolver extends NameResolver {
         syncContext.schedule(task, seconds, TimeUnit.SECONDS, args.getScheduledExecutorService());
   }
 
-  // Many applications use a gRPC version without the replacement of setAddresses.
+  // setAddresses is deprecated, but many applications use a gRPC version that lacks its
+  // replacement.
   @SuppressWarnings("deprecation")
   private ResolutionResult result(List<EquivalentAddressGroup> groups, String emptyReason) {
     var rollcallPolicy = Map.of(InstancePolicy.NAME, Map.of());

@@ -23,8 +23,8 @@ public record KeyPut(String key, Value value, long leaseId, OptionalLong expecte
   }
 
   /**
-   * Returns a copy that sets the key only if it was last changed at that revision, with 0 only if
-   * it does not exist.
+   * Returns a copy that sets the key only if it was last changed at that revision. With revision 0,
+   * it sets the key only if the key does not exist.
    */
   public KeyPut expecting(long revision) {
     return new KeyPut(key, value, leaseId, OptionalLong.of(revision));

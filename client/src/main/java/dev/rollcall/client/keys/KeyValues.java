@@ -35,8 +35,8 @@ import java.util.function.Function;
 
 /**
  * Reads and writes the keys of the client's namespace. Returned by {@code RegistryClient.keys};
- * thread-safe. All methods except those for caches block for at most the call timeout, and the
- * first write for at most twice that time.
+ * thread-safe. All methods except those for caches block for at most the call timeout, and a write
+ * that has to open a session for at most twice that time.
  *
  * <p>Writes are numbered within a session, so that a write that the client retries takes effect
  * only once. A write without a response throws {@link RegistryException.Indeterminate}. Calling the
@@ -115,14 +115,14 @@ public final class KeyValues {
   }
 
   /**
-   * Reads all keys that match the query, from its page on, in order. Concurrent changes may be
-   * included or not. Blocks, for at most the call timeout per page.
+   * Reads all keys that match the query, in order, starting at the query's page token. Concurrent
+   * changes may be included or not. Blocks, for at most the call timeout per page.
    */
   public List<KeyEntry> rangeAll(KeyQuery query) {
     var all = new ArrayList<KeyEntry>();
     KeyPage page = range(query);
-    // The first page includes all writes that were acknowledged before the call. The other pages
-    // only must not be older than the first.
+    // The first page includes all writes that were acknowledged before the call. For the other
+    // pages it is enough that they are not older than the first.
     KeyQuery rest =
         query.consistency() instanceof Consistency.Linearizable
             ? query.withConsistency(Consistency.minRevision(page.revision()))

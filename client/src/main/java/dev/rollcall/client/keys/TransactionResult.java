@@ -7,8 +7,8 @@ import java.util.Optional;
  * The outcome of a transaction.
  *
  * @param succeeded whether all conditions were true
- * @param revision revision of the transaction; when it changed nothing, the revision of the last
- *     change before
+ * @param revision revision of the transaction; when it changed nothing, the revision of the
+ *     registry's last change
  * @param results one for each executed operation, in order
  */
 public record TransactionResult(boolean succeeded, long revision, List<Result> results) {

@@ -142,8 +142,8 @@ public final class WriteSession {
     try {
       opened(sent, caller.await(sent));
     } catch (Unavailable e) {
-      // The request was sent for an earlier write, with less time: this write may have time for
-      // another request.
+      // An earlier write may have sent the shared request, with an earlier deadline. This write
+      // then has time to send another one.
       boolean canRetry = !isOwnRequest && remainingTime(startNanos).toMillis() > 0;
       if (!canRetry || Thread.currentThread().isInterrupted()) {
         throw e;
@@ -172,8 +172,8 @@ public final class WriteSession {
   }
 
   private CompletableFuture<Answer<OpenSessionResponse>> open(Duration left) {
-    // Sent like a read, so that it can always be retried: a session that is opened twice expires
-    // without writes.
+    // Sent like a read, so that it can always be retried: if a retry opens a second session, the
+    // unused one expires.
     return caller.send(
         UnaryCall.read(
             RegistrationGrpc.getOpenSessionMethod(),

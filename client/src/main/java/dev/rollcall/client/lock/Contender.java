@@ -18,10 +18,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A participant in a {@link Contest} for a lock or a leadership (below: the lock), with its own
- * lease and key. It holds the lock as soon as it sees that its key is the oldest. It loses the lock
- * permanently when the lease may have expired, or the key was deleted. Methods are called on the
- * event loop, unless they say otherwise.
+ * A participant in a {@link Contest} for a lock or a leadership, with its own lease and key. In
+ * this class, "the lock" means either. It holds the lock as soon as it sees that its key is the
+ * oldest. It loses the lock permanently when the lease may have expired, or the key was deleted.
+ * Methods are called on the event loop, unless they say otherwise.
  */
 final class Contender implements LeaseListener, KeyListener {
   private enum Stage {
@@ -198,7 +198,7 @@ final class Contender implements LeaseListener, KeyListener {
         answer,
         (revoked, failure) -> {
           leaseEnded.complete(null);
-          // Removed only now, because a client that is being closed waits for its contenders.
+          // Removed only after the revocation, so that a client that is being closed waits for it.
           contests.remove(this);
         });
   }

@@ -26,7 +26,7 @@ public final class LeaderElection {
   /**
    * Blocks until this candidate is the leader.
    *
-   * @param name name of the candidate, such as its address, which all clients can read
+   * @param name name of the candidate, such as its address; other clients can read the name
    * @param timeout time to wait while another candidate is the leader
    * @return empty after a timeout
    * @throws RegistryException when the registry is unreachable or refuses a request
@@ -44,9 +44,9 @@ public final class LeaderElection {
   }
 
   /**
-   * Calls the listener on the client's callback thread with the current leader, and after each
-   * change. A slow listener may miss some leaders. While the registry is unreachable, there are no
-   * changes. Does not block.
+   * Calls the listener on the client's callback thread with the current leader, and again after
+   * each change. A slow listener may miss some leaders. While the registry is unreachable, the
+   * listener is not called. Does not block.
    *
    * @return a cache; close it to stop the calls
    */

@@ -27,7 +27,7 @@ final class DesiredState {
   private ServiceInstance desired;
   private InstanceStatus confirmedStatus;
 
-  /** Whether a later status may have taken effect although the registry has not confirmed it. */
+  /** Whether an update with an unknown outcome may have replaced the confirmed status. */
   private boolean isStatusUncertain;
 
   /** The desired end of the drain; null without a drain. */

@@ -4,8 +4,8 @@ import dev.rollcall.client.internal.transport.EventLoop;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Generates incarnations, the numbers of an instance's registrations. An incarnation is the time in
- * microseconds, and always higher than the previous one.
+ * Generates incarnations, which number the successive registrations of an instance. An incarnation
+ * is the time in microseconds, and always higher than the previous one.
  */
 public final class Incarnations {
   private final EventLoop loop;

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * registers the instance again, with a higher incarnation, when the registry has removed it. When
  * another process registers the same instance later, this handle is FAILED until that registration
  * ends, and then registers the instance again; with {@link
- * dev.rollcall.client.RegistryClientBuilder#takeBack} it does so immediately. A handle whose client
- * lacks a right is FAILED until the right is granted. Thread-safe; methods do not block unless
- * documented.
+ * dev.rollcall.client.RegistryClientBuilder#takeBack} it registers again immediately. A handle
+ * whose client lacks a right is FAILED until the right is granted. Thread-safe; methods do not
+ * block unless documented.
  */
 public final class Registration implements AutoCloseable {
   static final Duration GRACE_MIN = Duration.ofSeconds(1);
@@ -120,7 +120,7 @@ public final class Registration implements AutoCloseable {
 
   /**
    * Changes the reported status, now or as soon as the instance is registered. After several calls,
-   * the status of the last one applies. The instance keeps it when it is registered again.
+   * the status of the last one applies. The instance keeps this status when it is registered again.
    */
   public void status(InstanceStatus status) {
     requireReportable(status);

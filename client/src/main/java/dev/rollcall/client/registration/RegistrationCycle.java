@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * current desired state.
  *
  * <p><b>Conflicts.</b> The registry refuses an incarnation below the highest one, and returns the
- * highest. What the handle does depends on where that one comes from:
+ * highest. What the handle does depends on the origin of that incarnation:
  *
  * <ul>
  *   <li>An earlier process had a wrong clock: this is assumed when the other incarnation is more
@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
  *       registers with a higher incarnation.
  *   <li>Otherwise another process has registered the instance. The handle waits until that
  *       registration ends, because the two would otherwise replace each other for ever. Its state
- *       is then FAILED. During the first registration, it becomes FAILED only after two TTLs,
- *       because the registration of a process that has stopped expires until then.
+ *       is then FAILED. A handle that was never registered becomes FAILED only after two TTLs: if
+ *       the other process has stopped, its registration expires within that time.
  *   <li>Another handle of the same client has replaced this one: the handle fails permanently.
  * </ul>
  *
@@ -99,7 +99,8 @@ final class RegistrationCycle implements LeaseListener {
   private long registeredAtNanos;
 
   /**
-   * The time since which another process has had the instance registered; null when there is none.
+   * The time when this handle began to wait for another process's registration to end; null without
+   * such a conflict.
    */
   private @Nullable Long conflictSinceNanos;
 
@@ -235,10 +236,10 @@ final class RegistrationCycle implements LeaseListener {
 
   /**
    * Waits until the other process's registration has ended, and then registers with a higher
-   * incarnation. To check this, it tries to deregister its own incarnation: the registry refuses
-   * that while the other registration exists, and it needs no right to read. The new incarnation
-   * skips one number: the other process would use that number to register again if it is still
-   * running, and is then refused.
+   * incarnation. To check, the handle tries to deregister its own incarnation: the registry refuses
+   * that while the other registration exists, and the request needs no right to read. The new
+   * incarnation skips one number. If the other process is still running, it registers again with
+   * the skipped number, and is refused.
    */
   private void awaitOtherRegistration(Refused failure, long conflicting) {
     long now = wiring.loop().nanoTime();
@@ -272,8 +273,8 @@ final class RegistrationCycle implements LeaseListener {
   }
 
   /**
-   * Returns whether a later attempt may succeed, after a new token, a right or an upgrade of the
-   * cluster. Includes reasons that this version does not support.
+   * Returns whether a later attempt may succeed once the token is replaced, a right is granted or
+   * the cluster is upgraded. Also true for refusals whose reason this version does not know.
    */
   private static boolean mayBeAcceptedLater(RegistryException failure) {
     return switch (failure.reason()) {
@@ -408,7 +409,7 @@ final class RegistrationCycle implements LeaseListener {
     } else if (failure instanceof NotFound
         || (failure.reason() == Reason.STALE_INCARNATION && wiring.takeBack())) {
       wiring.keeper().release(leaseId, this);
-      lost(); // the registry reports the lost lease before a keepalive does
+      lost(); // this response reveals the loss before a keepalive does
     } else if (failure.reason() == Reason.STALE_INCARNATION) {
       wiring.keeper().release(leaseId, this);
       isRegistered = false;

@@ -30,8 +30,8 @@ public enum RegistrationState {
   CLOSED,
   /**
    * The registration was refused; {@link Registration#lastFailure()} has the cause. The client
-   * continues to retry when the cause is the token, a missing right or another process. Otherwise
-   * close the registration and correct the cause.
+   * continues to retry when the cause may go away, such as an invalid token, a missing right or
+   * another process. Otherwise close the registration and correct the cause.
    */
   FAILED
 }

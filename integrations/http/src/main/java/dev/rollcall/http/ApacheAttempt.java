@@ -67,7 +67,8 @@ final class ApacheAttempt {
   static HttpClientBuilder addInterceptors(HttpClientBuilder settings) {
     return settings
         .addExecInterceptorBefore(ChainElement.CONNECT.name(), "rollcall", ApacheAttempt::connect)
-        // Added last, so that they run before and after all others.
+        // Added after the application's interceptors, so that these two are the first and the last
+        // to run.
         .addRequestInterceptorFirst((message, entity, context) -> advance(context, Step.CONNECTED))
         .addRequestInterceptorLast((message, entity, context) -> advance(context, Step.SENT))
         .addResponseInterceptorFirst((message, entity, context) -> {
@@ -138,7 +139,10 @@ final class ApacheAttempt {
     }
   }
 
-  /** Closes the connection of a response after the timeout. Thread-safe. */
+  /**
+   * Closes the connection because the call timed out while its response was being read.
+   * Thread-safe.
+   */
   void cancel() {
     isTimedOut = true;
     request.cancel();

@@ -120,7 +120,10 @@ final class ApacheCall {
         : new DelayedAction(deadline.remaining(), attempt::cancel);
   }
 
-  /** Returns the exception for the caller. */
+  /**
+   * Returns the exception for the caller: a timeout if the call's timer closed the connection,
+   * otherwise the failure itself.
+   */
   IOException explain(IOException failure) {
     return lastAttempt != null && lastAttempt.finish() ? timeoutFailure(failure) : failure;
   }
@@ -204,7 +207,10 @@ final class ApacheCall {
     return new ApacheAttempt(host, next);
   }
 
-  /** Records whether the body was read, because some bodies can be read only once. */
+  /**
+   * Wraps the request body and records whether it was read, because some bodies can be read only
+   * once.
+   */
   private static final class RequestEntity extends HttpEntityWrapper {
     private volatile boolean wasRead;
 

@@ -4,7 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an attempt: a response, or a failure whose outcome the adapter determines itself.
+ * The result of an attempt: a response, or a failure. A failure is returned instead of thrown, so
+ * that the adapter determines its outcome, not the balancer.
  *
  * @param value null for a failure
  * @param failure null for a response

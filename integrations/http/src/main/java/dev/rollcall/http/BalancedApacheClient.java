@@ -64,8 +64,8 @@ public final class BalancedApacheClient extends CloseableHttpClient {
    * Returns a client with custom rules.
    *
    * @param settings settings of the underlying client. Without a connection manager it has up to 5
-   *     connections per instance. Its own retries are turned off, because they go to the same
-   *     instance and include POST
+   *     connections per instance. Its own retries are turned off, because they would go to the same
+   *     instance and would also repeat POST requests
    */
   public static CloseableHttpClient over(HttpServices services, HttpClientBuilder settings) {
     return new BalancedApacheClient(

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An {@link HttpClient} that sends a request for {@code http://orders/items} to an instance of
  * {@code orders}, and other requests to the host in their URI. The timeout of a request covers the
- * whole call, with retries and with a body that the handler collects.
+ * whole call: all retries, and the response body unless the caller reads it as a stream.
  *
  * <p>Use one object per process, so that connections are reused. The certificate of an instance
  * must contain its registered host. Closing this client does not close the underlying one.

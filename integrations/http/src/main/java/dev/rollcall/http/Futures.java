@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Futures {
   private Futures() {}
 
-  /** Calls the action when the future completes, with the cause of a failure. */
+  /** Calls the action when the future completes. A {@link CompletionException} is unwrapped. */
   @SuppressWarnings("FutureReturnValueIgnored") // the returned future is not needed
   static <T> void whenDone(
       CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {

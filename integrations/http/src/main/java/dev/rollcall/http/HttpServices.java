@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services whose names requests can use instead of a host, and the rules for calls to them.
- * HTTP clients that share this object also share the statistics of calls. Thread-safe.
+ * The services that requests can address by name instead of by host, and the rules for calls to
+ * them. HTTP clients that share this object also share the statistics of calls. Thread-safe.
  */
 public final class HttpServices {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -68,7 +68,7 @@ public final class HttpServices {
     return timeout.or(() -> clientTimeout).orElse(TIMEOUT);
   }
 
-  /** Returns the service of a request; null when its URI contains a host. */
+  /** Returns the service of a request; null when its URI names an ordinary host. */
   @Nullable Service find(@Nullable String scheme, @Nullable String host, int port) {
     if (host == null || port >= 0 || !isService.test(host)) {
       return null;

@@ -13,7 +13,7 @@ final class IdempotentRequests {
   /**
    * Returns whether a request may be executed twice, because of its method or an idempotency key.
    *
-   * @param hasHeader returns whether the request has a header
+   * @param hasHeader returns whether the request has the header of a given name
    */
   static boolean isIdempotent(String method, Predicate<String> hasHeader) {
     return IDEMPOTENT.contains(method) || hasHeader.test("Idempotency-Key");

@@ -42,7 +42,7 @@ final class JdkAttempt<T> implements BodyHandler<T> {
    * Creates an attempt and starts its timeout.
    *
    * @param original request of the caller, whose URI contains the service
-   * @param uri URI at the instance
+   * @param uri the same URI with the address of the instance
    */
   JdkAttempt(
       HttpClient http,

@@ -103,7 +103,7 @@ final class JdkCall<T> {
     if (ready.isDone()) {
       start(pushes, result);
     } else {
-      // The thread of the registry's client must not block.
+      // The future completes on the registry client's thread, which must not block.
       Futures.thenAsync(ready, () -> start(pushes, result));
     }
     return result;

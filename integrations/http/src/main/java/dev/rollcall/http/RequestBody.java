@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Thread-safe.
  */
 final class RequestBody implements BodyPublisher {
-  /** Bodies in memory. It may be impossible to read other bodies twice. */
+  /** The classes of bodies that are in memory. It may be impossible to read other bodies twice. */
   private static final Set<Class<?>> REPEATABLE =
       Set.of(
           BodyPublishers.noBody().getClass(),
@@ -43,7 +43,10 @@ final class RequestBody implements BodyPublisher {
     return wasRead && !isRepeatable(body);
   }
 
-  /** Returns whether the request has not been sent. If so, it can no longer be sent. */
+  /**
+   * Prevents the request from being sent, unless it was sent already. Returns whether it is
+   * prevented.
+   */
   boolean preventSending() {
     return sends.compareAndSet(0, PREVENTED) || sends.get() == PREVENTED;
   }

@@ -15,14 +15,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the body of a response to the caller's subscriber. It must be complete within the timeout
- * of the attempt, unless the caller reads it as a stream.
+ * Passes the body of a response to the caller's subscriber. The body must be complete within the
+ * timeout of the attempt, unless the caller reads it as a stream.
  */
 final class ResponseBody<T> implements BodySubscriber<T> {
   /**
-   * Classes of subscribers that return the body only when it is complete, so that the caller has
-   * received no part of an interrupted one. {@code mapping} has the same class for all inner
-   * subscribers: if the inner one passes on parts, a retry passes them on again.
+   * Classes of subscribers that return the body only when it is complete, so the caller sees no
+   * part of an interrupted body. {@code mapping} always counts as one of them, because its class
+   * does not reveal the inner subscriber. If that subscriber streams the body, a retry delivers the
+   * same parts again.
    */
   private static final Set<Class<?>> COLLECTING =
       Set.of(

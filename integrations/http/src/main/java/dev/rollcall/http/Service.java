@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Service {
   private static final long CALL_TIME_PRECISION_NANOS = 1_000_000_000L;
 
-  /** The time to wait for the registry when instances from the previous object are available. */
+  /** The time to wait for the registry before a call uses the instances of {@link #previous}. */
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(1);
 
   private final ServiceCache cache;
@@ -26,7 +26,8 @@ final class Service {
   private final Retries unsent;
 
   /**
-   * The previous object for this service. Its instances are used until the registry has responded.
+   * The object that served this name until it was closed as idle. Calls use its instances until the
+   * registry has responded.
    */
   private volatile @Nullable Service previous;
 

@@ -39,7 +39,7 @@ public final class DnsDirectory implements NodeDirectory {
   private static final int OWN_ZONE = 0;
   private static final int OTHER_ZONE = 1;
 
-  /** The number of priorities of SRV records, which have 16 bits. */
+  /** The number of possible priorities of an SRV record: the field has 16 bits. */
   private static final int PRIORITIES = 1 << 16;
 
   private final DnsName name;

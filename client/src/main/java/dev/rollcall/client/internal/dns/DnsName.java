@@ -24,8 +24,8 @@ public record DnsName(String server, String name) {
               + "(?<name>[^/:]*)");
 
   /**
-   * Returns whether the text begins with {@code dns:}, unless it is a host {@code dns} with a port,
-   * such as {@code dns:7400}.
+   * Returns whether the text uses the {@code dns:} scheme. A host named {@code dns} with a port,
+   * such as {@code dns:7400}, does not count.
    */
   public static boolean isSpelled(String text) {
     String first = text.split(",", 2)[0];

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews all leases of a client about three times per TTL, over one stream. When the stream fails,
- * or a node does not respond within a sixth of the shortest TTL in the request, the keeper switches
- * to another node immediately and repeats the requests. It never stops trying: without a quorum no
- * lease expires, so a lease may still exist long after its last confirmation.
+ * or a node does not respond within a sixth of the shortest TTL in the request (250 ms to 2 s), the
+ * keeper switches to another node immediately and repeats the requests. It never stops trying:
+ * without a quorum no lease expires, so a lease may still exist long after its last confirmation.
  *
  * <p>All leases belong to one {@linkplain dev.rollcall.client.internal.transport.CurrentHistory
  * history} of the registry, and are lost when it ends: in the next history, their ids may belong to
@@ -55,7 +55,9 @@ public final class LeaseKeeper {
   private final Map<Long, Lease> leases = new HashMap<>();
   private final Deque<PendingRequest> pendingRequests = new ArrayDeque<>();
 
-  /** Nodes that refused a renewal because of another history, since a lease was last confirmed. */
+  /**
+   * The nodes that have refused a renewal with HISTORY_CHANGED since the last confirmed renewal.
+   */
   private final Set<Node> refusingNodes = new HashSet<>();
 
   private @Nullable NodeStream<KeepAliveRequest, KeepAliveResponse> stream;
@@ -75,7 +77,7 @@ public final class LeaseKeeper {
   /**
    * Returns the time until which a confirmed lease counts as held, by the loop's clock.
    *
-   * @param sentAtNanos time when the request was sent that the registry has confirmed
+   * @param sentAtNanos time when the confirmed request was sent
    */
   public static long assumedValidUntilNanos(long sentAtNanos, Duration ttl) {
     return sentAtNanos + ttl.toNanos() / 10 * 8;
@@ -87,7 +89,7 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Starts to renew a lease, or adds a listener if it is renewed already.
+   * Starts to renew a lease, or adds a listener if the keeper already renews it.
    *
    * @param ttl granted TTL
    * @param sentAtNanos time when the request that created the lease was first sent, by the loop's
@@ -189,9 +191,9 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Handles a refusal because of another history. It may come from a node that was left out of a
-   * forced recovery. The history has ended only when all nodes were tried without a confirmation,
-   * and a node refuses for the second time.
+   * Handles a refusal with HISTORY_CHANGED. One refusal proves nothing: the node may have been left
+   * out of a forced recovery. The history counts as ended only when the same node refuses again,
+   * which means that all nodes were tried without a confirmation.
    */
   private void refused(Node node, Reason reason) {
     if (reason == Reason.HISTORY_CHANGED && !refusingNodes.add(node)) {
@@ -317,8 +319,8 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Reports the lease when it is not confirmed in time. There is one timer per lease, which is
-   * restarted when the lease was renewed.
+   * Notifies the listeners when the lease is not confirmed in time. Each lease has one timer; if
+   * the lease was renewed before it fires, the timer is set again.
    */
   private void scheduleOverdueCheck(Lease lease) {
     long left = Math.max(0, lease.assumedValidUntilNanos - loop.nanoTime());
@@ -375,8 +377,8 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Renews a lease soon after a reconnect, even if none is due for hours: the registry may have
-   * been restored, which closes all connections, and its response contains the new history.
+   * Renews a lease soon after a reconnect, even if no renewal is due for hours. The connection may
+   * have closed because the registry was restored, and the response then reveals the new history.
    */
   private void renewSoon() {
     long now = loop.nanoTime();

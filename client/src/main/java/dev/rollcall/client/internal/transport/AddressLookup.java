@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * least {@link #PAUSE} between two. A failed lookup changes nothing.
  */
 final class AddressLookup {
-  /** The minimum pause between two lookups, so that not each failed attempt causes one. */
+  /**
+   * The minimum pause between two lookups, so that a series of failed attempts does not cause a
+   * lookup each.
+   */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
   private static final System.Logger LOG = System.getLogger("dev.rollcall.client");
@@ -63,7 +66,7 @@ final class AddressLookup {
       onNodes.accept(nodes);
     } else {
       failure = asRegistryException(thrown);
-      // Only for debugging: calls that fail because of it report the failure.
+      // Logged only at debug level, because the calls that fail as a result report this failure.
       LOG.log(Level.DEBUG, "the lookup of nodes failed", failure);
     }
     List<Runnable> tasks = List.copyOf(waitingTasks);

@@ -10,8 +10,8 @@ public final class Addresses {
   private static final int PORT_MAX = 65_535;
 
   /**
-   * A host: any name that a resolver may accept, including underscores, but without characters of
-   * URLs, quotes and variables.
+   * A host: any name that a resolver may accept, including underscores, but without the special
+   * characters of URLs and shell variables, and without quotes.
    */
   private static final Pattern HOST = Pattern.compile("[^\\s/@?#\"'`${}<>]+");
 

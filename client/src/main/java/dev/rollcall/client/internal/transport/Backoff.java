@@ -42,7 +42,7 @@ public final class Backoff {
     return Duration.ofNanos((long) (nanos * (0.5 + 0.5 * loop.random())));
   }
 
-  /** Starts again with the smallest delay, after a success. */
+  /** Resets the backoff to its first delay, after a success. */
   public void reset() {
     step = firstStep;
   }

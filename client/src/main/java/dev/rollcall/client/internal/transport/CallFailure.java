@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * exceptions of the client.
  *
  * <p>The registry sends a reason with each refusal. A status without a reason comes from a proxy,
- * the connection, or another program at the port. The request itself is not the cause, so the
- * client retries.
+ * the connection, or another program that listens on the port. The request itself is usually not
+ * the cause, so the client retries.
  *
  * @param verdict what the client does next
  * @param reason reason from the registry; OTHER when this version does not support it; UNREACHABLE

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The history of the registry to which the ids of this client's leases, its sessions and the
- * revisions belong. A restore or a forced recovery begins another history, in which the same ids
- * may belong to other clients. Changed only on the event loop; {@link #id} is thread-safe.
+ * The history of the registry to which this client's lease ids, session ids and revisions belong. A
+ * restore or a forced recovery begins another history, in which the same ids may belong to other
+ * clients. Changed only on the event loop; {@link #id} is thread-safe.
  *
  * <p>Only responses that needed a quorum determine the current history: a node that was left out of
  * a recovery still responds to other requests.
@@ -21,8 +21,8 @@ public final class CurrentHistory {
       Metadata.Key.of("rollcall-history-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   /**
-   * The request fields that contain such ids. Requests of a session contain the history id
-   * themselves.
+   * The request fields that are valid only within one history. Writes of a session are not covered
+   * here: their {@link UnaryCall} has the session's history id.
    */
   private static final List<String> ID_FIELDS = List.of("lease_id", "expected_revision");
 
@@ -59,8 +59,8 @@ public final class CurrentHistory {
   }
 
   /**
-   * Returns the history id to send with a request; empty when the request contains no id of the
-   * registry.
+   * Returns the history id to send with a request; empty when the request contains neither a lease
+   * id nor an expected revision.
    */
   ByteString requiredBy(Object request) {
     return request instanceof Message message && hasId(message) ? id : ByteString.EMPTY;

@@ -14,7 +14,7 @@ public interface EventLoop extends AutoCloseable {
   /** Runs a task after those already enqueued; drops it when the loop is closed. */
   void execute(Runnable task);
 
-  /** Runs a task after a delay, unless the task is canceled or the loop closed before. */
+  /** Runs a task after a delay, unless the task is canceled or the loop is closed first. */
   Timer schedule(Duration delay, Runnable task);
 
   /** Nanoseconds of a monotonic clock. */

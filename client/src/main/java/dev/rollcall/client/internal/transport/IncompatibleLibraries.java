@@ -5,9 +5,9 @@ import dev.rollcall.client.RegistryException;
 import dev.rollcall.client.RegistryException.Refused;
 
 /**
- * Reports incompatible versions of protobuf, gRPC or Netty, which the application chooses. With
- * such a version, a class cannot be loaded or a method is missing. Then no response can arrive, and
- * waiting callers get this failure.
+ * Reports that the application uses a version of protobuf, gRPC or Netty with which the client does
+ * not work. With such a version, a class cannot be loaded or a method is missing. Then no response
+ * can arrive, and waiting callers get this failure.
  */
 public final class IncompatibleLibraries {
   private IncompatibleLibraries() {}

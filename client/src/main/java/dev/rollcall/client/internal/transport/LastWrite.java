@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.rollcall.v1.ResponseHeader;
 
 /**
- * The revision of this client's latest acknowledged write. The client accepts only states with at
- * least this revision, so that it sees its own writes. Used only on the event loop.
+ * The revision of this client's latest acknowledged write. A new cache requests a state with at
+ * least this revision, so that the client sees its own writes. Used only on the event loop.
  */
 public final class LastWrite {
   private ByteString historyId = ByteString.EMPTY;

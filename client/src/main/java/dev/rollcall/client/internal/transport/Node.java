@@ -24,8 +24,8 @@ public final class Node {
   private final String address;
 
   /**
-   * The sources that currently contain this node; empty for a node that is only used by its
-   * address.
+   * The sources that currently contain this node; empty for a node that only a direct call, such as
+   * a status request, has named.
    */
   final Set<Source> sources = EnumSet.noneOf(Source.class);
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Sends a request only when no message of any kind has arrived for about 1.5 s. The node can
  * respond without contacting other nodes. With 40,000 idle clients, each of three nodes gets about
- * 10,000 requests a second, spread at random, which takes less than half a processor; busy clients
- * send fewer.
+ * 10,000 requests a second, at random times, and needs less than half a processor for them. Busy
+ * clients send fewer requests.
  */
 public final class NodeProbe {
   private static final Duration QUIET_MAX = Duration.ofMillis(1_500);

@@ -45,8 +45,9 @@ public final class NodeStream<Q, A> {
   }
 
   /**
-   * Opens a stream whose requests contain ids of leases. {@link Listener#closed} reports when the
-   * node is unreachable or has another history. Called only on the event loop.
+   * Opens a stream whose requests contain ids of leases. It sends the client's history id. If the
+   * node is unreachable or has another history, {@link Listener#closed} is called. Called only on
+   * the event loop.
    */
   public static <Q, A> NodeStream<Q, A> open(
       Nodes nodes,

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The known nodes, from which the client chooses one for each purpose. The first choice is a random
- * node of the lowest tier, which is used until it fails. Then follow the nodes without a failure,
- * by tier and at random within a tier, and then the node whose failure is the oldest. When all
- * nodes have failed, the client looks up the directory again.
+ * node of the lowest tier, which is used until it fails. After a failure the client prefers nodes
+ * that have not failed, by tier and at random within a tier. When all nodes have failed, it uses
+ * the one whose failure is the oldest, and queries the directory again.
  *
  * <p>A failed connection is closed, and the next attempt opens a new one, because gRPC's reconnect
- * delay grows far beyond the time of an election. The callers' backoff limits the number of
+ * delay grows far longer than an election takes. The callers' backoff limits the number of
  * attempts.
  */
 public final class Nodes {

@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Monitors nodes that report another cluster than the client's. A single such node may be a wrong
- * address: the client keeps its cluster, and uses the node again when it reports this cluster. But
- * when all endpoints have reported the same other cluster for a minute, the registry was rebuilt,
- * and the client accepts the new cluster. Used only on the event loop.
+ * Monitors nodes that report a different cluster id than the client's. A single such node may just
+ * be a wrong address: the client stays with its cluster, and uses the node again once it reports
+ * the client's cluster id. But when all endpoints have reported the same other cluster for a
+ * minute, the registry was rebuilt, and the client accepts the new cluster. Used only on the event
+ * loop.
  */
 final class OtherClusterWatch {
   private static final Duration PERIOD = Duration.ofSeconds(5);

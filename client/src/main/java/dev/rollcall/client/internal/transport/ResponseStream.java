@@ -102,8 +102,8 @@ public final class ResponseStream<A> implements AutoCloseable {
    * Returns the next response; empty at the end of the stream.
    *
    * @param timeout timeout for the next message
-   * @throws RegistryException when the stream failed, was refused or timed out; further requests
-   *     then go to another node
+   * @throws RegistryException when the stream failed, was refused or timed out. If a retry may
+   *     succeed, further requests go to another node
    */
   public Optional<A> next(Duration timeout) throws InterruptedException {
     Event<A> event = events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * A token bucket for all retries of a client, so that clients do not overload a failing registry:
  * {@value #TOKENS_MAX} retries immediately, and then {@value #TOKENS_PER_SECOND} a second. A retry
- * waits until its token is available, at most until the caller's deadline.
+ * waits until its token is available; if that is after the caller's deadline, the request fails.
  */
 final class RetryBudget {
   private static final int TOKENS_MAX = 50;

@@ -5,7 +5,7 @@ import io.grpc.Metadata;
 
 /**
  * Records whether a request was sent. If not, it was certainly not executed, so a write that
- * reached no node fails with a clear outcome.
+ * reached no node fails as not executed, instead of indeterminate.
  */
 final class SentTracer extends ClientStreamTracer.Factory {
   private volatile boolean wasSent;

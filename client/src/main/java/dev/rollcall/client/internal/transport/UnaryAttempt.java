@@ -44,8 +44,8 @@ final class UnaryAttempt<Q, A> {
    *     contains none
    */
   void start(Channel channel, UnaryCall<Q, A> call, ByteString historyId, Duration timeout) {
-    // The deadline is for the node. In this process a timer of the event loop ends the attempt, so
-    // that tests can control the time.
+    // The gRPC deadline tells the node when to give up. In this process a timer of the event loop
+    // ends the attempt, so that tests can control the time.
     CallOptions options =
         CallOptions.DEFAULT
             .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -54,7 +54,7 @@ final class UnaryAttempt<Q, A> {
     grpcCall = newCall;
     timer = loop.schedule(timeout, () -> timedOut(timeout));
     newCall.start(new Listener(), CurrentHistory.headers(historyId));
-    // With two requested messages, gRPC reports a second response as an error of the server.
+    // Request two messages, so that gRPC can report a second response as an error of the server.
     newCall.request(2);
     newCall.sendMessage(call.request());
     newCall.halfClose();

@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param header returns the header of an answer, which names the cluster
  * @param timeout for all attempts together
  * @param effect the possible effect of an attempt without an answer
- * @param historyId the history of the session that the request is numbered in; else empty
+ * @param historyId history id of the session to which the write belongs; empty without a session
  */
 public record UnaryCall<Q, A>(
     MethodDescriptor<Q, A> method,
@@ -26,10 +26,14 @@ public record UnaryCall<Q, A>(
   public enum Effect {
     /** The request changes nothing. */
     NONE,
-    /** The request changes something; a refusal concerns the last attempt only. */
+    /**
+     * The request is a write without a session. If a retry is refused, an earlier attempt may still
+     * have been executed.
+     */
     CHANGE,
     /**
-     * The request is a write of a session, in which every attempt gets the outcome of the first.
+     * The request is a write of a session, with a sequence number. The registry executes it once,
+     * and returns the stored outcome to each retry.
      */
     NUMBERED_CHANGE
   }
@@ -52,7 +56,7 @@ public record UnaryCall<Q, A>(
     return new UnaryCall<>(method, request, header, timeout, Effect.CHANGE, ByteString.EMPTY);
   }
 
-  /** A numbered write within a session of that history. */
+  /** A write with a sequence number, in a session that belongs to the given history. */
   public static <Q, A> UnaryCall<Q, A> numbered(
       MethodDescriptor<Q, A> method,
       Q request,
@@ -63,7 +67,8 @@ public record UnaryCall<Q, A>(
   }
 
   /**
-   * Returns whether the request is a write, which an attempt without an answer may have executed.
+   * Returns whether the request is a write. Then an attempt without a response may have taken
+   * effect.
    */
   public boolean isWrite() {
     return effect != Effect.NONE;

@@ -173,7 +173,8 @@ public final class UnaryCalls {
     }
 
     /**
-     * Waits for the running lookup, because no node is known yet. The request may time out before.
+     * Waits until the DNS lookup of nodes ends, or until the request's deadline. Fails the request
+     * if no such lookup is running.
      */
     private void awaitNode() {
       timer.cancel();
@@ -195,8 +196,8 @@ public final class UnaryCalls {
       if (onlyAddress != null) {
         return Duration.ofNanos(left);
       }
-      // A third of the timeout, so that after a node that does not respond there is time for two
-      // others.
+      // An attempt gets a third of the timeout: if its node does not respond, there is time to try
+      // two others.
       long share =
           Math.max(
               ATTEMPT_MIN.toNanos(), Math.min(ATTEMPT_MAX.toNanos(), call.timeout().toNanos() / 3));
@@ -218,8 +219,8 @@ public final class UnaryCalls {
         nodes.history().confirmed(header);
       }
       if (!historyId.isEmpty() && !historyId.equals(header.getHistoryId())) {
-        // An older node does not check the history, and has used ids that may now belong to other
-        // clients.
+        // Nodes of older versions ignore the history id. This one executed the request, although
+        // the ids in it may now belong to other clients.
         end(new Indeterminate("outcome unknown: the registry was restored during the call", null));
         return;
       }
@@ -274,9 +275,9 @@ public final class UnaryCalls {
     }
 
     /**
-     * Returns whether to repeat the request without the history id, because no attempt was
-     * executed. That is safe because the registry does not reuse ids: the request finds restored
-     * objects, or fails with "not found". Writes of a session need a new session instead.
+     * Returns whether the request may be retried without the history id: only if no attempt can
+     * have been executed. Nodes that check the history id never reuse ids, so the retry finds the
+     * restored object or fails with "not found". A write of a session needs a new session instead.
      */
     private boolean mayOmitHistory() {
       return !historyId.isEmpty() && call.historyId().isEmpty() && !anyMayBeExecuted;
@@ -344,16 +345,23 @@ public final class UnaryCalls {
               : UnaryCalls.closed());
     }
 
-    /** Fails with the last error, unless an earlier attempt may have been executed. */
+    /**
+     * Fails the request with the last error, or as indeterminate if an earlier attempt may have
+     * been executed.
+     */
     void end(RegistryException last) {
       open.remove(this);
       result.completeExceptionally(
-          anyMayBeExecuted && !isFinalOutcome(last)
+          anyMayBeExecuted && !coversEarlierAttempts(last)
               ? new Indeterminate("outcome unknown; last: " + last.getMessage(), last)
               : last);
     }
 
-    private boolean isFinalOutcome(RegistryException last) {
+    /**
+     * Returns whether the failure also describes the earlier attempts: it already says that the
+     * outcome is unknown, or it is the stored outcome of a write in a session.
+     */
+    private boolean coversEarlierAttempts(RegistryException last) {
       return last.executed() == Executed.UNKNOWN
           || (call.effect() == Effect.NUMBERED_CHANGE && SESSION_OUTCOMES.contains(last.reason()));
     }

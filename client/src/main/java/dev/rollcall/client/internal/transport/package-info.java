@@ -8,7 +8,8 @@
  *
  * <p>Internal: public for other packages of the client, not for programs. All methods are called on
  * the event loop, unless they say otherwise; gRPC's threads only add tasks to the loop. Invariant:
- * after the first response, the client does not accept responses from another cluster.
+ * after the first response, the client does not accept responses from another cluster, unless all
+ * endpoints have reported that cluster for a minute.
  */
 @NullMarked
 package dev.rollcall.client.internal.transport;

@@ -21,7 +21,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A CHANGES watch. Delivers each revision from a given one on, complete, once and in order. */
+/**
+ * A CHANGES watch. Starts at a given revision, and delivers each revision once, complete and in
+ * order.
+ */
 final class ChangesWatch extends Watch {
   /** The highest size of one revision: 1,000 instances of 64 KiB with their previous values. */
   private static final int REVISION_BYTES_MAX = 128 << 20;

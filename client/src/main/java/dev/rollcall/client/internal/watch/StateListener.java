@@ -3,14 +3,16 @@ package dev.rollcall.client.internal.watch;
 import dev.rollcall.client.RegistryException;
 
 /**
- * Receives notifications whether a watched state is up to date. Called on the event loop; must not
+ * Receives the progress and the freshness of a watched state. Called on the event loop; must not
  * block.
  */
 public interface StateListener {
   /** Called when there are no further changes up to a revision. */
   void progressed(long revision);
 
-  /** Called when the registry was restored, before the new state, whose revision may be lower. */
+  /**
+   * Called when the registry was restored. The new state follows, and may have a lower revision.
+   */
   void historyChanged();
 
   /** Called when the state is up to date: the node is in contact with its leader. */
@@ -25,7 +27,7 @@ public interface StateListener {
   /**
    * Called when the registry has refused the watch several times in a row. The client continues to
    * retry, because an administrator may grant the right or replace the token. A listener that
-   * cannot wait has to end the watch.
+   * cannot wait for that must end the watch.
    */
   default void denied(RegistryException cause) {}
 }

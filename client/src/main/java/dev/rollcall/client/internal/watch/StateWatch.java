@@ -31,8 +31,9 @@ final class StateWatch extends Watch {
   private long confirmedRevision;
 
   /**
-   * The number of further attempts that require a state with the client's own writes. After that
-   * the client accepts an older state, because no node may be able to provide a newer one.
+   * The number of remaining attempts in which the watch requires a state that includes the client's
+   * own writes. After these the client accepts an older state, because it is possible that no node
+   * has a newer one.
    */
   private int lastWriteAttempts = 3;
 
@@ -225,7 +226,7 @@ final class StateWatch extends Watch {
 
   private Verdict refused(ErrorReason reason) {
     if (wasCreated) {
-      // The watch is valid, because another node has accepted it: this node may have an older
+      // A node has accepted this watch before, so it is valid. The refusing node may run an older
       // version.
       return createAgain(reason);
     }

@@ -18,15 +18,15 @@ abstract class Watch {
     /** Nothing to do. */
     CONTINUE,
     /**
-     * The node has violated the protocol: cancel the watch, and create it again after the node's
-     * confirmation.
+     * The node has violated the protocol: cancel the watch, and create it again when the node has
+     * confirmed the cancellation.
      */
     CANCEL,
     /** This watch has ended: create it again on the same stream. */
     CREATE,
     /**
-     * The node refused the token. Open a new stream with the current token, unless other watches
-     * work on this stream, which shows that its token is valid.
+     * The node refused the token. Open a new stream with the current token. But if other watches
+     * work on this stream, its token is valid: then create only this watch again.
      */
     REAUTHENTICATE,
     /** This node cannot serve the watch: move all watches to another node. */
@@ -73,7 +73,8 @@ abstract class Watch {
   }
 
   /**
-   * Returns the request to create the watch with a new id, to continue from its current revision.
+   * Returns the request that creates the watch with a new id. The watch continues from its current
+   * revision.
    */
   final CreateWatch create(long newWatchId, long nowNanos) {
     watchId = newWatchId;

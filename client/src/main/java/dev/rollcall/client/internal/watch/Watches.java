@@ -30,9 +30,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All watches of a client, over one stream to one node. All watches move to another node, and
- * continue from their current revisions, when the stream fails, when the node stops responding, or
- * when it has no contact with its leader for a few seconds.
+ * A set of watches that share one stream to one node. A client has one set for its caches and
+ * locks, and one for each change feed. All watches move to another node, and continue from their
+ * current revisions, when the stream fails, when the node stops responding, or when it has no
+ * contact with its leader for a few seconds.
  */
 public final class Watches {
   private static final Duration RECONNECT_MIN = Duration.ofMillis(50);
@@ -46,8 +47,8 @@ public final class Watches {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The time for which the client keeps a node that has no contact with a leader. It is longer than
-   * an election, during which no node has a leader.
+   * The time for which the client stays with a node that has no contact with a leader. It is longer
+   * than an election, during which no node has a leader.
    */
   private static final Duration STALE_MIN = Duration.ofSeconds(4);
 
@@ -72,8 +73,8 @@ public final class Watches {
   private long appliedAtNanos;
 
   /**
-   * The number of messages that were handled without requesting further ones, because a listener is
-   * behind.
+   * The number of handled messages for which no new message was requested yet, because a listener
+   * is behind.
    */
   private int unrequested;
 
@@ -329,7 +330,9 @@ public final class Watches {
         });
   }
 
-  /** Leaves a node that stopped in the middle of a response. */
+  /**
+   * Schedules a check that switches to another node if this one stops in the middle of a response.
+   */
   private void scheduleOverdueCheck() {
     overdueTimer.cancel();
     overdueTimer =
@@ -360,8 +363,8 @@ public final class Watches {
   }
 
   /**
-   * Leaves a node that has had no contact with its leader for some time: another node may have
-   * contact.
+   * Schedules a switch to another node while this one has no contact with its leader: the other
+   * node may have contact.
    */
   private void scheduleStaleCheck() {
     boolean isStale = watches.stream().anyMatch(Watch::isNodeStale);

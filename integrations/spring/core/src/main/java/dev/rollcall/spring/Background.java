@@ -10,7 +10,7 @@ import org.apache.commons.logging.LogFactory;
 
 /**
  * Runs tasks of the application on a separate thread, such as listeners for changes in the
- * registry: they may be slow, and must not delay the client's thread. Thread-safe.
+ * registry: they may be slow, and must not delay the client's callback thread. Thread-safe.
  */
 public final class Background implements AutoCloseable {
   private static final Log LOG = LogFactory.getLog(Background.class);

@@ -18,7 +18,7 @@ final class RecentAddresses implements Consumer<CacheChange> {
   /** The time for which Eureka's clients may still list an instance after it has stopped. */
   private static final long LISTED_NANOS = TimeUnit.MINUTES.toNanos(4);
 
-  /** The property of instances from Eureka's starter with their registration time. */
+  /** The bean property that holds the registration time, in instances from Eureka's starter. */
   private static final String REGISTERED = "instanceInfo.leaseInfo.registrationTimestamp";
 
   /** The addresses of the registered instances, by instance id. All fields are guarded by this. */
@@ -60,8 +60,8 @@ final class RecentAddresses implements Consumer<CacheChange> {
   }
 
   /**
-   * Returns whether an instance with the address of this entry has left the registry, after the
-   * other registry accepted the entry.
+   * Returns whether this entry of another registry is outdated: an instance with its address left
+   * Rollcall recently, and after the entry was registered.
    */
   synchronized boolean has(ServiceInstance entry) {
     Removal removal = removals.get(address(entry.getHost(), entry.getPort()));

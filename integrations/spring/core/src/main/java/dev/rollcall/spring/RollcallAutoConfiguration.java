@@ -12,7 +12,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
-/** Connects the application to the registry, if its nodes are configured. */
+/** Connects the application to the registry, if the registry's endpoints are configured. */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration")
 @ConditionalOnRollcall
 @EnableConfigurationProperties(RollcallProperties.class)

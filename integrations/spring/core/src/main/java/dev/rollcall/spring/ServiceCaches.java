@@ -36,7 +36,7 @@ public final class ServiceCaches {
    * Creates the object without caches.
    *
    * @param changed called with the name of each service whose instances have changed, on the
-   *     client's thread
+   *     client's callback thread
    */
   public ServiceCaches(RegistryClient client, Consumer<String> changed) {
     this.client = client;
@@ -56,7 +56,7 @@ public final class ServiceCaches {
    * Returns the cache of a service as soon as it has its first state, or at the latest 3 s after
    * the first call for this service.
    *
-   * @return completes on the client's thread, which must not block
+   * @return completes on the client's callback thread or on a timer thread; neither may be blocked
    * @throws dev.rollcall.client.RegistryException.InvalidRequest when the name is invalid
    */
   public CompletionStage<ServiceCache> first(String service) {
@@ -70,8 +70,9 @@ public final class ServiceCaches {
    * <p>Rollcall takes precedence: the result does not contain instances that are also registered in
    * Rollcall, even if they cannot be called. It also omits instances that have left Rollcall in the
    * last minutes, because other registries list stopped instances for some time. But an application
-   * may have returned to the other registry with the same address. So an instance is included if
-   * Eureka accepted its registration later, or if no other instance can be called.
+   * may have returned to the other registry with the same address. So such an instance is still
+   * included if it registered with Eureka after it left Rollcall, or if no other instance can be
+   * called.
    *
    * @param found instances of the service from other registries
    */

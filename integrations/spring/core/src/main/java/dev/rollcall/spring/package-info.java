@@ -3,14 +3,14 @@
  * configured by properties.
  *
  * <p>Entry point: {@link dev.rollcall.spring.RollcallAutoConfiguration}, which creates the client
- * and {@link dev.rollcall.spring.ServiceCaches}. The packages below use these two objects, and not
- * each other: {@code registration} registers the application, {@code discovery} finds instances,
- * {@code balance} chooses an instance for each call, and {@code config} reads settings from keys.
- * The only dependency between them: {@code balance} uses the instance class of {@code discovery}.
+ * and {@link dev.rollcall.spring.ServiceCaches}. The subpackages use these two objects: {@code
+ * registration} registers the application, {@code discovery} finds instances, {@code balance}
+ * chooses an instance for each call, and {@code config} reads settings from keys. The only
+ * dependency between them: {@code balance} uses the instance class of {@code discovery}.
  *
- * <p>One JAR supports Spring Boot 3.5 to 4.2. So this module does not use classes that have
- * different packages in these versions, which are those of health and web server events. The
- * modules {@code boot3} and {@code boot4} use them.
+ * <p>One JAR supports Spring Boot 3.5 to 4.2. The classes for health and for web server events are
+ * in different packages in these versions, so only the modules {@code boot3} and {@code boot4} use
+ * them.
  */
 @NullMarked
 package dev.rollcall.spring;

@@ -5,8 +5,8 @@ import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.protocol.HttpContext;
 
 /**
- * Turns off the retries of Apache's client for calls to services. By default it would repeat any
- * request, even a POST, at the same overloaded instance (status 429 and 503), after a second.
+ * Turns off the retries of Apache's client for calls to services. By default, after status 429 or
+ * 503 it would wait a second and repeat any request, even a POST, at the same overloaded instance.
  */
 final class ApacheRetryStrategy extends DefaultHttpRequestRetryStrategy {
   /** Calls to a fixed URL are retried by Apache's client, because there is no other instance. */

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one attempt of a call. The application's HTTP clients report to it, because an
- * exception does not contain its origin: it may come from an interceptor that calls another server,
- * or from a host to which the instance redirects. Thread-safe.
+ * exception does not say which host caused it: it may come from an interceptor that calls another
+ * server, or from a host to which the instance redirects. Thread-safe.
  */
 final class Attempt {
   private static final ThreadLocal<@Nullable Attempt> OF_THREAD = new ThreadLocal<>();
@@ -70,8 +70,8 @@ final class Attempt {
     return step != Step.NOT_REPORTED;
   }
 
-  /** Records that the HTTP client has started. */
-  void connect() {
+  /** Records that the HTTP client has begun to connect, or to wait for a pooled connection. */
+  void onConnecting() {
     step = Step.CONNECTING;
   }
 
@@ -81,14 +81,14 @@ final class Attempt {
   }
 
   /** Records that the request is being sent: from now on the instance may execute it. */
-  void send() {
+  void onSending() {
     step = Step.SENT;
     wasSent = true;
   }
 
   /** Records the response of the instance. */
-  void answer(int responseStatus) {
-    send();
+  void onResponse(int responseStatus) {
+    onSending();
     status = responseStatus;
     step = Step.ANSWERED;
   }
@@ -97,19 +97,20 @@ final class Attempt {
    * Records a failure of the HTTP client.
    *
    * @param isCertain whether a failed connection means that the instance did not get the request,
-   *     because the client does not redirect or retry without a report
+   *     because the client neither follows redirects nor retries without reporting that it sent the
+   *     request
    */
-  void fail(Throwable failure, boolean isCertain) {
+  void onFailure(Throwable failure, boolean isCertain) {
     boolean hasNoConnection = step == Step.CONNECTING && (isCertain || reportsSending);
     if (hasNoConnection && Outcome.of(failure) == Outcome.NOT_SENT) {
       step = Step.REFUSED;
     } else if (!reportsSending || !hasNoConnection) {
-      send();
+      onSending();
     } // otherwise the connection pool was exhausted
   }
 
   /** Records a failure in code of the application, not of the HTTP client. */
-  void applicationFailed() {
+  void onApplicationFailure() {
     if (step != Step.ANSWERED) {
       step = Step.BEFORE_SENDING;
     }
@@ -128,7 +129,8 @@ final class Attempt {
           outcomeOfException == Outcome.NOT_SENT ? Outcome.FAILED : outcomeOfException;
       case BEFORE_SENDING, CONNECTING -> Outcome.CANCELLED;
       case REFUSED -> Outcome.NOT_SENT;
-      // The instance redirected to another host, which refused the connection.
+      // A connection failure after sending comes from another host, to which the instance
+      // redirected.
       case SENT -> outcomeOfException == Outcome.NOT_SENT ? Outcome.CANCELLED : outcomeOfException;
       case ANSWERED -> Outcome.ofStatus(status);
     };

@@ -158,13 +158,13 @@ public class BalanceAutoConfiguration {
     @ConditionalOnClass({GlobalFilter.class, ReactiveLoadBalancerClientFilter.class})
     static class Gateway {
       @Bean
-      FailoverRoute rollcallFailoverRoute(BalancedServices services) {
-        return new FailoverRoute(new ReactiveCalls(services));
+      FailoverGlobalFilter rollcallFailoverGlobalFilter(BalancedServices services) {
+        return new FailoverGlobalFilter(new ReactiveCalls(services));
       }
 
       @Bean
-      ReportingRoute rollcallReportingRoute() {
-        return new ReportingRoute();
+      ReportingGlobalFilter rollcallReportingGlobalFilter() {
+        return new ReportingGlobalFilter();
       }
     }
 
@@ -197,7 +197,7 @@ public class BalanceAutoConfiguration {
                       ChainElement.CONNECT.name(),
                       "rollcall-send",
                       (request, scope, chain) -> {
-                        Attempt.ofThread().send();
+                        Attempt.ofThread().onSending();
                         return chain.proceed(request, scope);
                       });
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Load balancing: settings for all services, and for single ones.
+ * Load balancing: settings for all services, and for individual ones.
  *
  * @param enabled whether to use this load balancer instead of Spring's own; by default true
  * @param policy the policy; by default that of the service's spec
@@ -28,7 +28,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param keyHeader name of the request header with the user or session: {@code ring_hash} and
  *     {@code maglev} send requests with the same value to the same instance
  * @param ejection ejection of failing instances
- * @param services settings for single services, by name
+ * @param services settings for individual services, by name
  */
 @ConfigurationProperties(BalanceProperties.PREFIX)
 public record BalanceProperties(

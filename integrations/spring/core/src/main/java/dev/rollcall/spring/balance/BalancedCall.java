@@ -95,7 +95,8 @@ final class BalancedCall {
    * @return the number of attempts, including those at instances of other registries
    */
   int recordFailure() {
-    // `tried` lacks instances of other registries, `failures` lacks attempts that got a response.
+    // Neither count is complete: `tried` omits instances of other registries, and `failures` omits
+    // attempts that got a response.
     return Math.max(tried.size(), failures.incrementAndGet());
   }
 

@@ -17,7 +17,7 @@ import reactor.core.scheduler.Schedulers;
 
 /** A service that this application calls. Thread-safe. */
 final class BalancedService {
-  /** The highest number of picks until the policy returns an instance that was not tried yet. */
+  /** The highest number of picks in the search for an instance that was not tried yet. */
   private static final int PICKS_MAX = 16;
 
   private final String name;
@@ -67,7 +67,7 @@ final class BalancedService {
   Mono<Integer> count() {
     return cache.isDone()
         ? Mono.just(instanceCount())
-        // The future completes on the client's thread, which must not be blocked.
+        // The future completes on a shared thread, which must not be blocked.
         : Mono.fromFuture(cache, true).publishOn(Schedulers.parallel()).map(it -> instanceCount());
   }
 

@@ -39,7 +39,7 @@ public final class BalancedServices {
     properties.check();
   }
 
-  /** Returns a service; the first call starts to watch its instances. */
+  /** Returns a service; the first call for it starts to watch its instances. */
   BalancedService of(String service) {
     String name = service.toLowerCase(Locale.ROOT); // the registry ignores case
     BalancedService existing = services.get(name);

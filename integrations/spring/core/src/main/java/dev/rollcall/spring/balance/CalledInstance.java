@@ -12,8 +12,8 @@ import org.springframework.cloud.client.ServiceInstance;
 /** An instance that was chosen for a call. Reports the call to the balancer. */
 final class CalledInstance implements ServiceInstance {
   /**
-   * A call that is canceled after this time counts as a timeout of the instance; earlier
-   * cancellations do not count.
+   * A call that is canceled after running for at least this long counts as a timeout of the
+   * instance; earlier cancellations do not count.
    */
   private static final long TIMEOUT_MIN_NANOS = 1_000_000_000L;
 

@@ -18,7 +18,8 @@ final class FeignClients implements BeanPostProcessor {
   private final BeanFactory beans;
 
   /**
-   * Gets the factory instead of the beans, because post-processors are created before other beans.
+   * Takes the bean factory instead of the beans themselves, because post-processors are created
+   * before other beans.
    */
   FeignClients(BeanFactory beans) {
     this.beans = beans;

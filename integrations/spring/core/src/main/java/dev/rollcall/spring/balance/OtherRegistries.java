@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 final class OtherRegistries {
   /**
    * The time for which a list is cached, because requests to other registries may use the network.
-   * Eureka's client refreshes its list every 30 s.
+   * For comparison, Eureka's client refreshes its list every 30 s.
    */
   private static final long CACHED_NANOS = TimeUnit.SECONDS.toNanos(5);
 

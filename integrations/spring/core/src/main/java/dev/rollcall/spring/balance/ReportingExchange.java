@@ -33,14 +33,14 @@ final class ReportingExchange implements ExchangeFunction {
               .<BalancedCall>getOrEmpty(BalancedCall.class)
               .map(BalancedCall::attempt)
               .orElseGet(Attempt::new);
-      attempt.connect();
+      attempt.onConnecting();
       return next.exchange(reporting(request, attempt))
-          .doOnNext(response -> attempt.answer(response.statusCode().value()))
+          .doOnNext(response -> attempt.onResponse(response.statusCode().value()))
           .doOnError(failure -> {
             if (isFromInstance(failure, request.url())) {
-              attempt.fail(failure, true);
+              attempt.onFailure(failure, /* isCertain= */ true);
             } else {
-              attempt.applicationFailed(); // another filter failed
+              attempt.onApplicationFailure(); // another filter failed
             }
           });
     });
@@ -75,7 +75,7 @@ final class ReportingExchange implements ExchangeFunction {
       this.attempt = attempt;
       this.isSafe = isSafe;
       if (hasConnection(request)) {
-        attempt.send();
+        attempt.onSending();
       }
     }
 
@@ -87,25 +87,28 @@ final class ReportingExchange implements ExchangeFunction {
       return request.getClass().getSimpleName().startsWith("Reactor");
     }
 
-    /** Reports the request here, because all clients read the body after connecting. */
+    /** Reports the request as sent when its body is read, which all clients do after connecting. */
     @Override
     public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
       return super.writeWith(
           body instanceof Mono<? extends DataBuffer> single
-              ? single.doOnSubscribe(it -> attempt.send())
-              : Flux.from(body).doOnSubscribe(it -> attempt.send()));
+              ? single.doOnSubscribe(it -> attempt.onSending())
+              : Flux.from(body).doOnSubscribe(it -> attempt.onSending()));
     }
 
     @Override
     public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
-      return super.writeAndFlushWith(Flux.from(body).doOnSubscribe(it -> attempt.send()));
+      return super.writeAndFlushWith(Flux.from(body).doOnSubscribe(it -> attempt.onSending()));
     }
 
-    /** Reports a request without a body early, because its time of sending is not known. */
+    /**
+     * Reports a request without a body as sent right away, unless its method is safe, because the
+     * actual time of sending is not known.
+     */
     @Override
     public Mono<Void> setComplete() {
       if (!isSafe) {
-        attempt.send();
+        attempt.onSending();
       }
       return super.setComplete();
     }

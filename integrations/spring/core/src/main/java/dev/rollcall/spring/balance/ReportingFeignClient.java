@@ -17,19 +17,22 @@ final class ReportingFeignClient implements Client {
   @Override
   public Response execute(Request request, Request.Options options) throws IOException {
     Attempt attempt = Attempt.ofThread();
-    attempt.connect();
+    attempt.onConnecting();
     Response response;
     try {
       response = client.execute(request, options);
     } catch (IOException | RuntimeException e) {
-      attempt.fail(e, isCertain(request, options));
+      attempt.onFailure(e, isCertain(request, options));
       throw e;
     }
-    attempt.answer(response.status());
+    attempt.onResponse(response.status());
     return response;
   }
 
-  /** Returns whether a failed connection means that the instance has not received the request. */
+  /**
+   * Returns whether a failed connection may be treated as "not sent": either the instance cannot
+   * have received the request, or the method is safe to repeat.
+   */
   private boolean isCertain(Request request, Request.Options options) {
     if (ReportingRequests.isSafe(HttpMethod.valueOf(request.httpMethod().name()))) {
       return true;

@@ -34,14 +34,14 @@ final class ReportingHttpClient extends HttpClient {
   }
 
   /**
-   * Reports the request when {@code java.net.http} reads the length of the body: it does that once
-   * it has a connection, just before it sends the headers.
+   * Reports the request as sent when {@code java.net.http} reads the length of the body: it does
+   * that once it has a connection, just before it sends the headers.
    */
   private record ReportingBodyPublisher(BodyPublisher body, Attempt attempt)
       implements BodyPublisher {
     @Override
     public long contentLength() {
-      attempt.send();
+      attempt.onSending();
       return body.contentLength();
     }
 

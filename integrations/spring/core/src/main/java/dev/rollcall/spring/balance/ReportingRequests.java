@@ -19,8 +19,8 @@ import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Creates requests with the application's HTTP client that report their progress to an {@link
- * Attempt}.
+ * Creates requests with the application's HTTP client. The requests report their progress to an
+ * {@link Attempt}.
  */
 final class ReportingRequests implements ClientHttpRequestFactory {
   private final ClientHttpRequestFactory requests;
@@ -68,8 +68,8 @@ final class ReportingRequests implements ClientHttpRequestFactory {
   }
 
   /**
-   * Returns whether a request may be executed twice. Then it need not be certain that the request
-   * was not sent.
+   * Returns whether a request may be executed twice. Such a request can be retried even if it may
+   * have been sent.
    */
   static boolean isSafe(HttpMethod method) {
     return method.equals(HttpMethod.GET)
@@ -86,7 +86,8 @@ final class ReportingRequests implements ClientHttpRequestFactory {
     /**
      * Creates the request.
      *
-     * @param isCertain whether the attempt is notified when the request is sent
+     * @param isCertain whether a failed connection may be treated as "not sent": either the attempt
+     *     is notified when the request is sent, or the method is safe to repeat
      */
     ReportingRequest(ClientHttpRequest request, Attempt attempt, boolean isCertain) {
       this.request = request;
@@ -96,14 +97,14 @@ final class ReportingRequests implements ClientHttpRequestFactory {
 
     @Override
     public ClientHttpResponse execute() throws IOException {
-      attempt.connect();
+      attempt.onConnecting();
       try {
         ClientHttpResponse response = request.execute();
         // HttpURLConnection sends the request only when the status is read.
-        attempt.answer(response.getStatusCode().value());
+        attempt.onResponse(response.getStatusCode().value());
         return response;
       } catch (IOException | RuntimeException e) {
-        attempt.fail(e, isCertain);
+        attempt.onFailure(e, isCertain);
         throw e;
       }
     }
@@ -135,7 +136,8 @@ final class ReportingRequests implements ClientHttpRequestFactory {
   }
 
   /**
-   * Reports when the HTTP client reads the body, even an empty one, which it does after connecting.
+   * Reports the request as sent when the HTTP client reads the body. The client does that after
+   * connecting, even for an empty body.
    */
   private static final class StreamingRequest extends ReportingRequest
       implements StreamingHttpOutputMessage {
@@ -161,7 +163,7 @@ final class ReportingRequests implements ClientHttpRequestFactory {
                 @Override
                 public void writeTo(OutputStream stream) throws IOException {
                   if (!isReporting) {
-                    attempt.send();
+                    attempt.onSending();
                   }
                   body.writeTo(stream);
                 }

@@ -30,7 +30,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public class ServiceConfiguration {
   private static final Log LOG = LogFactory.getLog(ServiceConfiguration.class);
 
-  /** The instance suppliers of this package, and Spring's wrapper. */
+  /** The bean names of this package's instance supplier, and of Spring's wrapper around it. */
   private static final Set<String> DEFAULT_SUPPLIERS =
       Set.of("rollcallInstances", "retryAwareDiscoveryClientServiceInstanceListSupplier");
 

@@ -9,8 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys with a prefix. They are read only once, when first needed, even if that fails: otherwise
- * the start of the application would wait for the timeout again for each profile. Not thread-safe.
+ * The keys with a prefix. They are read once, when first needed. A failed read is not repeated:
+ * otherwise the application's start would wait for the timeout again for each profile. Not
+ * thread-safe.
  */
 final class Keys {
   private final String prefix;

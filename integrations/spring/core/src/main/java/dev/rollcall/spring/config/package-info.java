@@ -5,8 +5,8 @@
  * while it collects settings, before there is an application context. {@link
  * dev.rollcall.spring.config.SettingsWatch} refreshes the settings when keys change.
  *
- * <p>This package does not use Spring Boot's bootstrap context, because it has another package in
- * Spring Boot 4.
+ * <p>This package does not use Spring Boot's bootstrap context, because Spring Boot 4 moved that
+ * class to another package.
  */
 @NullMarked
 package dev.rollcall.spring.config;

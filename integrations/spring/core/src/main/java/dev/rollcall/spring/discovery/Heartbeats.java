@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationListener;
 
 /**
  * Publishes heartbeat events of Spring Cloud when services have changed. Gateway, for example, then
- * refreshes its routes. Several changes while listeners are busy cause a single event.
+ * refreshes its routes. Changes that arrive while listeners are busy are merged into one event.
  */
 final class Heartbeats implements ApplicationListener<ServiceChangedEvent> {
   private final Background background;

@@ -128,7 +128,7 @@ final class ServiceNames implements AutoCloseable {
     scheduleWatch(wait.compareTo(waitMax) < 0 ? wait : waitMax);
   }
 
-  /** Schedules another watch after a random pause of at least half the given time. */
+  /** Schedules another watch after a random pause, between half the given time and all of it. */
   private void scheduleWatch(Duration maxDelay) {
     long millis = maxDelay.toMillis();
     CompletableFuture.delayedExecutor(

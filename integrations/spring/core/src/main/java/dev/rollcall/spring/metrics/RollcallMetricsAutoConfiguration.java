@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 /** Adds metrics to the application's client, if there is a meter registry. */
 @AutoConfiguration(
     before = RollcallAutoConfiguration.class,
-    // The auto-configuration of the meter registry has another package in Boot 4.
+    // The auto-configuration of the meter registry is in a different package in Boot 4.
     afterName = {
       "org.springframework.boot.actuate.autoconfigure.metrics."
           + "CompositeMeterRegistryAutoConfiguration",

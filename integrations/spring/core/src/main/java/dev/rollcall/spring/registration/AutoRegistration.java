@@ -33,7 +33,7 @@ public final class AutoRegistration
   private static final System.Logger LOG = System.getLogger("dev.rollcall.spring");
   private static final Duration DRAIN_WAIT_DEFAULT = Duration.ofSeconds(3);
 
-  /** The additional time for pending requests after the pause. */
+  /** The time for pending requests after the pause; it is added to the drain's grace period. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
   /** The name of the property source that Boot's devtools add. */
@@ -127,7 +127,7 @@ public final class AutoRegistration
         : RegistrationProperties.PREFIX + ".service-name";
   }
 
-  /** Drains the application, and runs the action after the pause for callers. */
+  /** Drains the application, and runs the action after the pause in which callers switch. */
   void drain(Runnable drained) {
     Duration wait = drainWait();
     if (!wait.isZero() && registry.drain(registration, wait.plus(GRACE))) {

@@ -38,14 +38,14 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @EnableConfigurationProperties(RegistrationProperties.class)
 public class RegistrationAutoConfiguration {
   /**
-   * The phase of the drain, which stops before the graceful shutdown of the web server begins, 512
-   * phases lower.
+   * The phase of the drain. The web server's graceful shutdown is 512 phases lower, so it begins
+   * after the drain.
    */
   private static final int DRAIN = SmartLifecycle.DEFAULT_PHASE - 512;
 
   /**
-   * The phase of the deregistration: after the last request, and before the web server stops, 512
-   * phases lower.
+   * The phase of the deregistration, which follows the last request. The web server is 512 phases
+   * lower, so it stops after the deregistration.
    */
   private static final int DEREGISTER = SmartLifecycle.DEFAULT_PHASE - 1536;
 

@@ -18,8 +18,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param instanceId the id of the instance within the service; by default host:port
  * @param tags labels without a value
  * @param metadata labels with a value
- * @param metadataMap further labels with a value; the name of this property is that of Eureka's
- *     starter
+ * @param metadataMap further labels with a value, under the property name that Eureka's starter
+ *     uses
  * @param preferIpAddress whether to register the IP address instead of the host name; by default
  *     true, unless the web server uses TLS, because its certificate contains the host name
  * @param hostname the host name to register

@@ -22,10 +22,10 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
  * Implements Spring Cloud's {@link ServiceRegistry}. The client retries a failed registration until
- * it succeeds. Thread-safe.
+ * it succeeds, unless the registry refuses it permanently. Thread-safe.
  */
 public final class RollcallServiceRegistry implements ServiceRegistry<RollcallRegistration> {
-  /** The value that removes the status, as in Eureka. */
+  /** The value that removes a status that was set earlier, as in Eureka. */
   private static final String REMOVE_STATUS = "CANCEL_OVERRIDE";
 
   /**
@@ -122,8 +122,8 @@ public final class RollcallServiceRegistry implements ServiceRegistry<RollcallRe
   }
 
   /**
-   * Returns the effective status and the overriding status, with the same names as in Eureka's
-   * starter. Blocks.
+   * Returns the effective status and the overriding status, as a map with the same keys as in
+   * Eureka's starter. Blocks.
    */
   @Override
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // required by the interface

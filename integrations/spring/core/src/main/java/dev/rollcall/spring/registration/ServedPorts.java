@@ -17,7 +17,8 @@ public final class ServedPorts {
 
   /**
    * Records the port of a web server that has started. Ignores web servers of other applications in
-   * this JVM: their events also arrive here if their contexts are children of this one.
+   * this JVM: Spring also delivers their events here if their contexts are children of this
+   * application's.
    *
    * @param context application context of the server
    * @param namespace namespace of the server; set only for Actuator's separate server

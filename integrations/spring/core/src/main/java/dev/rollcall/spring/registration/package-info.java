@@ -1,5 +1,6 @@
 /**
- * Registers the application. Deregisters it before it stops, in an order in which no call fails.
+ * Registers the application. Before the application stops, drains and then deregisters it, so that
+ * no call fails.
  *
  * <p>Entry point: {@link dev.rollcall.spring.registration.RegistrationAutoConfiguration}. {@link
  * dev.rollcall.spring.registration.AutoRegistration} registers and deregisters the application;

@@ -33,8 +33,8 @@ final class Route {
         new ReactiveLoadBalancerClientFilter(
             application.getBean(LoadBalancerClientFactory.class),
             new GatewayLoadBalancerProperties()));
-    filters.add(application.getBean(FailoverRoute.class));
-    filters.add(application.getBean(ReportingRoute.class));
+    filters.add(application.getBean(FailoverGlobalFilter.class));
+    filters.add(application.getBean(ReportingGlobalFilter.class));
     AnnotationAwareOrderComparator.sort(filters);
     var route = new Route();
     filters.add((call, next) -> route.send(call));

@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
  * Wraps Gateway's HTTP client and the filters after the load balancer, and reports their progress
  * to an {@link Attempt}.
  */
-final class ReportingRoute implements GlobalFilter, Ordered {
+final class ReportingGlobalFilter implements GlobalFilter, Ordered {
   @Override
   public int getOrder() {
     return ReactiveLoadBalancerClientFilter.LOAD_BALANCER_CLIENT_FILTER_ORDER + 1;
@@ -35,15 +35,15 @@ final class ReportingRoute implements GlobalFilter, Ordered {
 
   private static Mono<Void> filter(
       ServerWebExchange exchange, GatewayFilterChain chain, Attempt attempt) {
-    attempt.connect();
+    attempt.onConnecting();
     var request = new ReportingRequest(exchange.getRequest(), attempt);
     return chain
         .filter(exchange.mutate().request(request).build())
         .doOnError(failure -> {
           if (isAlreadyRouted(exchange) && exchange.getAttribute(CLIENT_RESPONSE_ATTR) == null) {
-            attempt.fail(failure, true);
+            attempt.onFailure(failure, /* isCertain= */ true);
           } else {
-            attempt.applicationFailed(); // another filter failed
+            attempt.onApplicationFailure(); // another filter failed
           }
         });
   }
@@ -62,7 +62,7 @@ final class ReportingRoute implements GlobalFilter, Ordered {
 
     @Override
     public Flux<DataBuffer> getBody() {
-      return super.getBody().doOnSubscribe(it -> attempt.send());
+      return super.getBody().doOnSubscribe(it -> attempt.onSending());
     }
   }
 }

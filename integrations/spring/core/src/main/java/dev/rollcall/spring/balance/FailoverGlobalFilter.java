@@ -20,10 +20,10 @@ import reactor.core.publisher.Mono;
  * Retries calls of Gateway's routes, such as {@code lb://orders}, at another instance when the
  * connection was refused. Runs just before the filter that chooses an instance.
  */
-final class FailoverRoute implements GlobalFilter, Ordered {
+final class FailoverGlobalFilter implements GlobalFilter, Ordered {
   private final ReactiveCalls calls;
 
-  FailoverRoute(ReactiveCalls calls) {
+  FailoverGlobalFilter(ReactiveCalls calls) {
     this.calls = calls;
   }
 
