@@ -923,7 +923,7 @@ components:
       description: 'Whether the node has contact with its leader.'
       additionalProperties: false
       properties:
-        stale: { type: boolean, description: 'True if the node has not heard from a leader for an election timeout. Its data may then be old.' }
+        stale: { type: boolean, description: 'True if the node has not heard from a leader for two election timeouts. Its data may then be old.' }
     WatchCanceled:
       type: object
       description: 'The watch has ended.'
@@ -1092,9 +1092,9 @@ components:
         startedMillis: { $ref: '#/components/schemas/Int64', description: 'When the node started, in milliseconds since 1970 by its own clock.' }
         diskFreeBytes: { $ref: '#/components/schemas/Int64', description: 'The free bytes on its disk.' }
         diskTotalBytes: { $ref: '#/components/schemas/Int64', description: 'The size of its disk in bytes.' }
-        diskLowBytes: { $ref: '#/components/schemas/Int64', description: 'The number of free bytes below which the node, as the leader, refuses registrations.' }
-        diskLow: { type: boolean, description: 'Whether the node refuses registrations because of too little free disk space.' }
-        memoryLow: { type: boolean, description: 'Whether the node refuses registrations because of too little free memory.' }
+        diskLowBytes: { $ref: '#/components/schemas/Int64', description: 'The number of free bytes below which the node, as the leader, refuses writes that add data (DISK_LOW).' }
+        diskLow: { type: boolean, description: 'Whether the node''s disk is nearly full. If the node is the leader, it then refuses writes that add data (DISK_LOW).' }
+        memoryLow: { type: boolean, description: 'Whether the node''s memory is nearly full. If the node is a voter, the leader then refuses writes that add data (MEMORY_LOW).' }
         forceMicros: { $ref: '#/components/schemas/Int64', description: 'The average time, in microseconds, to sync a batch of the log to the disk, for the latest batches.' }
         certificateEndMillis: { $ref: '#/components/schemas/Int64', description: 'When the first of its certificates expires, in milliseconds since 1970; 0 if it has none.' }
         certificateBad: { type: boolean, description: 'Whether a certificate has expired, will soon expire or will be refused by others, or the TLS files cannot be used.' }

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the rows of a snapshot into an empty store as the beginning of another history. Registered
- * instances and keys are kept. Revisions, lease ids and session ids continue after a {@link
- * HistoryStart}. The change log is empty, without the records of removed instances, as after a
- * complete compaction. Sessions of the old history are dropped: this history may not contain their
- * latest writes, so their stored outcomes could be wrong. Not thread-safe. After any exception the
- * store must be discarded.
+ * A writer that restores a registry. It writes the rows of a snapshot into an empty store as the
+ * beginning of another history. Registered instances and keys are kept. Revisions, lease ids and
+ * session ids continue after a {@link HistoryStart}. The change log is dropped, and with it the
+ * records of removed instances, as in a complete compaction. Sessions of the old history are
+ * dropped: this history may not contain their latest writes, so their stored outcomes could be
+ * wrong. Not thread-safe. After any exception the store must be discarded.
  */
 public final class RestoredRegistry {
   private final OrderedStore rows;

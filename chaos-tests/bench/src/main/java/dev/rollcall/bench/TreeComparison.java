@@ -25,7 +25,7 @@ record TreeComparison(Path tree, List<String> arguments, Path directory) {
   private static final long SLICE_NANOS = 200_000_000;
 
   /**
-   * The rates per second of CPU time in each run.
+   * Operations per CPU second, one value for each run.
    *
    * @param label the label of the rate in the output, up to the colon
    */
@@ -41,7 +41,7 @@ record TreeComparison(Path tree, List<String> arguments, Path directory) {
 
   /**
    * Returns a line with the ratio of this tree's cost to that of the other one, calculated for each
-   * round.
+   * run.
    */
   static String line(String benchmark, String name, List<Double> here, List<Double> there) {
     List<Double> ratios =
@@ -51,15 +51,15 @@ record TreeComparison(Path tree, List<String> arguments, Path directory) {
   }
 
   /** Runs the benchmark of both trees several times, and returns the rates with these labels. */
-  List<Rates> run(int turns, String... labels) {
+  List<Rates> run(int runs, String... labels) {
     List<Rates> rates =
         Arrays.stream(labels)
             .map(each -> new Rates(each, new ArrayList<>(), new ArrayList<>()))
             .toList();
-    for (int turn = 0; turn < turns; turn++) {
-      try (var here = start(Bench.home(), "here-" + turn);
-          var there = start(tree, "there-" + turn)) {
-        if (turn % 2 == 0) {
+    for (int run = 0; run < runs; run++) {
+      try (var here = start(Bench.home(), "here-" + run);
+          var there = start(tree, "there-" + run)) {
+        if (run % 2 == 0) {
           alternate(here, there);
         } else {
           alternate(there, here);

@@ -46,7 +46,10 @@ abstract class Feed<V> implements StateListener {
   /** Creates the next view from the received state. Called only on the event loop. */
   abstract V next(V old);
 
-  /** Called on the event loop when the feed is closed. */
+  /**
+   * Lets a subclass save its state when the feed is no longer used: the last cache of a service was
+   * released, or the client was closed. Called only on the event loop.
+   */
   void ended() {}
 
   /** The current view. Thread-safe. */
@@ -123,7 +126,10 @@ abstract class Feed<V> implements StateListener {
     listeners.removeIf(it -> it.owner().equals(owner));
   }
 
-  /** Closes the feed when the client is closed. Called only on the event loop. */
+  /**
+   * Handles the closing of the client: ends the listeners and fails the callers that wait. Called
+   * only on the event loop.
+   */
   final void closed() {
     ended();
     listeners.forEach(Conflated::end);

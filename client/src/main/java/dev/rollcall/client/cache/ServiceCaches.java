@@ -17,23 +17,23 @@ public final class ServiceCaches {
   private final Executor callbacks;
   private final Watches watches;
   private final ClientMetrics metrics;
-  private final CacheCopies copies;
+  private final CacheCopies diskCopies;
 
   // The map and the user counts are guarded by the map; the feeds belong to the event loop.
   private final Map<String, SharedFeed> byName = new HashMap<>();
 
-  /** Creates the object without caches. */
+  /** Starts empty; {@link #cache} adds caches on demand. */
   public ServiceCaches(
       EventLoop loop,
       Executor callbacks,
       Watches watches,
       ClientMetrics metrics,
-      CacheCopies copies) {
+      CacheCopies diskCopies) {
     this.loop = loop;
     this.callbacks = callbacks;
     this.watches = watches;
     this.metrics = metrics;
-    this.copies = copies;
+    this.diskCopies = diskCopies;
   }
 
   /**
@@ -45,8 +45,8 @@ public final class ServiceCaches {
     synchronized (byName) {
       SharedFeed shared = byName.get(name);
       if (shared == null) {
-        var copy = copies.of(namespace, service, filter);
-        var parts = new ServiceFeed.Parts(service, filter, metrics, copy);
+        var diskCopy = diskCopies.of(namespace, service, filter);
+        var parts = new ServiceFeed.Parts(service, filter, metrics, diskCopy);
         shared = new SharedFeed(new ServiceFeed(loop, callbacks, parts));
         byName.put(name, shared);
         SharedFeed started = shared;
@@ -59,12 +59,12 @@ public final class ServiceCaches {
       return new ServiceCache(
           shared.feed,
           () -> release(name),
-          part -> cache(namespace, service, combined(filter, part)));
+          extraFilter -> cache(namespace, service, combined(filter, extraFilter)));
     }
   }
 
-  private static String combined(String filter, String part) {
-    return filter.isEmpty() ? part : "(%s) and (%s)".formatted(filter, part);
+  private static String combined(String filter, String extraFilter) {
+    return filter.isEmpty() ? extraFilter : "(%s) and (%s)".formatted(filter, extraFilter);
   }
 
   private void release(String name) {

@@ -44,9 +44,8 @@ class RestoredKeysTest {
     second.keys().put("before", Value.of("2"));
     cluster.restore(backup);
     first.keys().put("a", Value.of("1"));
-    first
-        .keys()
-        .put("a", Value.of("2")); // write 2 of the session, like the next one of the second client
+    // This write has sequence number 2, which the second client's next write will have too.
+    first.keys().put("a", Value.of("2"));
   }
 
   @Test
@@ -58,7 +57,7 @@ class RestoredKeysTest {
     assertThat(cluster.keys().all()).containsOnlyKeys("a", "b");
   }
 
-  /** An older node mistakes the write for one of another client. */
+  /** A node that does not check history ids takes the write for a retry by the first client. */
   @Test
   void ambiguousAnswerDoesNotConfirmAWrite() {
     cluster.checksHistory(false);

@@ -11,7 +11,8 @@ final class IdempotentRequests {
   private IdempotentRequests() {}
 
   /**
-   * Returns whether a request may be executed twice, because of its method or an idempotency key.
+   * Returns whether a request is safe to repeat: its method is idempotent, or it has an idempotency
+   * key.
    *
    * @param hasHeader returns whether the request has the header of a given name
    */

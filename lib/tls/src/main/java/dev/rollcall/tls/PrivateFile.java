@@ -21,8 +21,9 @@ public final class PrivateFile {
   }
 
   /**
-   * Creates an empty temporary file in the same directory, from which the caller then replaces the
-   * file. Its name is unique and ends in {@code .part}: concurrent writers do not share it.
+   * Creates an empty temporary file beside {@code file}. The caller fills it and renames it to
+   * {@code file}. The temporary name is unique and ends in {@code .part}: concurrent writers do not
+   * share it.
    */
   public static Path newPart(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();

@@ -102,7 +102,7 @@ public final class TlsEndpoint {
   }
 
   /**
-   * Reads the files of a server for clients.
+   * Reads the files of a server to which clients connect.
    *
    * @param host host name or address that clients use
    * @throws TlsFailure when the files cannot be used
@@ -184,10 +184,10 @@ public final class TlsEndpoint {
    * it.
    */
   public Optional<String> warning(Instant now) {
-    return renewal(now).or(() -> refusal);
+    return expiryWarning(now).or(() -> refusal);
   }
 
-  private Optional<String> renewal(Instant now) {
+  private Optional<String> expiryWarning(Instant now) {
     return material
         .certificate()
         .filter(own -> {
@@ -205,27 +205,27 @@ public final class TlsEndpoint {
   }
 
   /**
-   * Returns the SSL context of a gRPC server.
+   * Creates an SSL context for a gRPC server from this endpoint's files.
    *
    * @param clientAuth whether clients need a certificate
    * @param versions the TLS versions to allow
    */
   public SslContext ofServer(ClientAuth clientAuth, List<String> versions) {
     return new ReloadingTls(
-        reloading(now -> grpc(builderOfServer(now).clientAuth(clientAuth), now, versions)));
+        reloading(tls -> grpc(builderOfServer(tls).clientAuth(clientAuth), tls, versions)));
   }
 
-  private static SslContextBuilder builderOfServer(TlsMaterial now) {
-    return SslContextBuilder.forServer(now.keyManagers()[0]);
+  private static SslContextBuilder builderOfServer(TlsMaterial tls) {
+    return SslContextBuilder.forServer(tls.keyManagers()[0]);
   }
 
   /**
-   * Returns the SSL context of a gRPC client.
+   * Creates an SSL context for a gRPC client from this endpoint's files.
    *
    * @param versions the TLS versions to allow
    */
   public SslContext ofClient(List<String> versions) {
-    return new ReloadingTls(reloading(now -> grpc(builderOfClient(now), now, versions)));
+    return new ReloadingTls(reloading(tls -> grpc(builderOfClient(tls), tls, versions)));
   }
 
   /**
@@ -236,7 +236,7 @@ public final class TlsEndpoint {
    *     in use
    */
   public SslContext ofClient(List<String> versions, Consumer<String> warnings) {
-    Supplier<SslContext> current = reloading(now -> grpc(builderOfClient(now), now, versions));
+    Supplier<SslContext> current = reloading(tls -> grpc(builderOfClient(tls), tls, versions));
     return new ReloadingTls(() -> {
       try {
         refresh();
@@ -266,16 +266,16 @@ public final class TlsEndpoint {
             false));
   }
 
-  private static SslContextBuilder builderOfClient(TlsMaterial now) {
+  private static SslContextBuilder builderOfClient(TlsMaterial tls) {
     var builder = SslContextBuilder.forClient();
-    return now.own().isPresent() ? builder.keyManager(now.keyManagers()[0]) : builder;
+    return tls.own().isPresent() ? builder.keyManager(tls.keyManagers()[0]) : builder;
   }
 
-  private SslContext grpc(SslContextBuilder builder, TlsMaterial now, List<String> versions) {
+  private SslContext grpc(SslContextBuilder builder, TlsMaterial tls, List<String> versions) {
     try {
       return GrpcSslContexts.configure(builder, SslProvider.JDK)
           .protocols(versions)
-          .trustManager(now.trustManager(requiredName))
+          .trustManager(tls.trustManager(requiredName))
           .sessionTimeout(SESSION_SECONDS_MAX)
           .build();
     } catch (SSLException e) {
@@ -288,10 +288,10 @@ public final class TlsEndpoint {
    * supplier for each new connection, so that it uses the latest files.
    */
   public Supplier<SSLContext> jdk() {
-    return reloading(now -> {
+    return reloading(tls -> {
       try {
         var context = SSLContext.getInstance("TLS");
-        context.init(now.keyManagers(), new TrustManager[] {now.trustManager(requiredName)}, null);
+        context.init(tls.keyManagers(), new TrustManager[] {tls.trustManager(requiredName)}, null);
         context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS_MAX);
         return context;
       } catch (GeneralSecurityException e) {
@@ -312,10 +312,10 @@ public final class TlsEndpoint {
 
       @Override
       public T get() {
-        var now = material;
+        var current = material;
         var latest = cached;
-        if (!latest.material().isSameAs(now)) {
-          latest = new Cached<>(now, create.apply(now));
+        if (!latest.material().isSameAs(current)) {
+          latest = new Cached<>(current, create.apply(current));
           cached = latest;
         }
         return latest.context();

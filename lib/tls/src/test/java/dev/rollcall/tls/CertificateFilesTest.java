@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reloads certificate files as different tools write them. The CA has an intermediate CA. */
+/**
+ * Tests reloading of certificate files in the layouts that different tools produce. The CA has an
+ * intermediate CA.
+ */
 class CertificateFilesTest {
   private final TestAuthority root = TestAuthority.named("root");
   private final TestAuthority intermediate = root.intermediate("intermediate");

@@ -27,6 +27,7 @@ public final class LogFuzzTest implements FuzzTargets {
         new FuzzTarget("SEGMENT", LogFuzzTest::replaced, segmentSeeds()));
   }
 
+  /** Returns a durable log. No later batch records that its last two batches are durable. */
   private static WrittenLog log() {
     return new WrittenLog(SMALL)
         .append(commands(1, 2, "a", "b"))

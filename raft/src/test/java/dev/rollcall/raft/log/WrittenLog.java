@@ -41,8 +41,8 @@ final class WrittenLog {
   }
 
   /**
-   * Writes the last batches to the disk. No later batch records that they are durable, so they
-   * count as unacknowledged.
+   * Makes the last batches durable, exactly like {@link #force}. The name tells the reader that no
+   * later batch records their durability, so recovery treats them as unacknowledged.
    */
   WrittenLog forceUnconfirmed() {
     log.force();

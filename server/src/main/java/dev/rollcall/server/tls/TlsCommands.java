@@ -112,19 +112,21 @@ public final class TlsCommands {
   }
 
   /**
-   * The alternative names of a certificate. The owner's name is the first: nodes use it as the name
-   * of the caller.
+   * The alternative names of a certificate. The first name is that of the certificate's holder;
+   * nodes authenticate the holder under it.
    */
-  private static List<String> names(String owner, List<String> further, boolean isMember) {
+  private static List<String> names(String holder, List<String> extraHosts, boolean isMember) {
     return Stream.of(
-            Stream.of(owner), hosts(further), isMember ? Stream.of(MEMBER) : Stream.<String>empty())
+            Stream.of(holder),
+            hosts(extraHosts),
+            isMember ? Stream.of(MEMBER) : Stream.<String>empty())
         .flatMap(each -> each)
         .distinct()
         .toList();
   }
 
-  private static Stream<String> hosts(List<String> further) {
-    return Stream.of(THIS_MACHINE.stream(), ownName(), further.stream()).flatMap(each -> each);
+  private static Stream<String> hosts(List<String> extraHosts) {
+    return Stream.of(THIS_MACHINE.stream(), ownName(), extraHosts.stream()).flatMap(each -> each);
   }
 
   private static Stream<String> ownName() {

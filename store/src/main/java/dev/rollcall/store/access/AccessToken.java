@@ -28,7 +28,8 @@ public record AccessToken(String id, ByteString hash, String role, long expiresW
   }
 
   /**
-   * Returns whether the token is valid for another hour, long enough to create a new one with it.
+   * Returns whether the token stays valid for at least an hour, so that its holder has time to
+   * create a replacement.
    */
   boolean isLasting(long wallMillis) {
     return expiresWallMillis == 0 || expiresWallMillis - HOUR_MILLIS >= wallMillis;
@@ -44,7 +45,7 @@ public record AccessToken(String id, ByteString hash, String role, long expiresW
     return expiresWallMillis != 0 && expiresWallMillis <= wallMillis;
   }
 
-  /** Returns whether the token can no longer be used, not even to renew leases. */
+  /** Returns whether the grace period after expiry is over: the token cannot even renew leases. */
   public boolean isSpent(long wallMillis) {
     return expiresWallMillis != 0 && expiresWallMillis + GRACE_MILLIS <= wallMillis;
   }

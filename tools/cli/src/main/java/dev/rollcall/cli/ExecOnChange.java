@@ -14,10 +14,10 @@ import java.util.function.BooleanSupplier;
  * Runs a program with the instances of a service on its standard input, at the start and after each
  * change. Only one run is active at a time; changes during a run lead to a single further run. A
  * failed run is repeated after a pause. The program never gets an empty list only because the
- * registry is unreachable or was rebuilt.
+ * registry is unreachable, or was rebuilt: replaced by a new, empty cluster at the same addresses.
  */
 final class ExecOnChange {
-  /** The interval of checks for a rebuilt registry, while the current one is unreachable. */
+  /** How often to check, while the cluster is unreachable, whether a new one has replaced it. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -25,10 +25,10 @@ final class ExecOnChange {
   private final ShellProgram program;
 
   /**
-   * Whether the program has received instances. If so, an empty service may be that of a rebuilt
-   * registry.
+   * Whether the program has ever received an instance. If so, a service that the registry does not
+   * know is not delivered: the registry may be a new, empty cluster.
    */
-  private boolean hasPassedInstances;
+  private boolean hasDeliveredInstances;
 
   ExecOnChange(String command, PrintWriter err) {
     program = new ShellProgram(command, err);
@@ -44,17 +44,17 @@ final class ExecOnChange {
     var changed = new Semaphore(0);
     cache.addListener(change -> changed.release());
     cache.onStateChange(state -> changed.release());
-    long passedRevision = -1;
+    long deliveredRevision = -1;
     boolean isReplaced = false;
     while (!isReplaced) {
       CacheView view = cache.view();
       Duration wait = view.state().isLive() ? FOREVER : CHECK_INTERVAL;
-      if (isUsable(view) && view.revision() != passedRevision) {
+      if (isUsable(view) && view.revision() != deliveredRevision) {
         if (program.run(Json.text(json(view, cache.service(), namespace)) + "\n")) {
-          passedRevision = view.revision();
-          hasPassedInstances |= !view.instances().isEmpty();
+          deliveredRevision = view.revision();
+          hasDeliveredInstances |= !view.instances().isEmpty();
         } else {
-          passedRevision = -1;
+          deliveredRevision = -1;
           wait = program.pause();
         }
       }
@@ -69,7 +69,7 @@ final class ExecOnChange {
       case CacheState.Empty empty -> false;
       case CacheState.Refused refused -> false;
       case CacheState.Degraded degraded -> !view.instances().isEmpty();
-      case CacheState.Live live -> view.serviceRevision() > 0 || !hasPassedInstances;
+      case CacheState.Live live -> view.serviceRevision() > 0 || !hasDeliveredInstances;
     };
   }
 

@@ -39,7 +39,7 @@ final class ResolveCommand extends Verb {
       names = "--subset",
       paramLabel = "NAME",
       defaultValue = "",
-      description = "Only instances of this subset of the service's spec.")
+      description = "Only instances in this subset, as defined in the service's spec.")
   private String subset = "";
 
   @Option(names = "--healthy", description = "Only instances that get traffic.")
@@ -55,19 +55,19 @@ final class ResolveCommand extends Verb {
   @Option(
       names = "--region",
       defaultValue = "",
-      description = "Region of the caller, whose instances come first.")
+      description = "The caller's region. Instances in this region are listed first.")
   private String region = "";
 
   @Option(
       names = "--zone",
       defaultValue = "",
-      description = "Zone of the caller, whose instances come before those of the region.")
+      description = "The caller's zone. Instances in it come before the rest of the region.")
   private String zone = "";
 
   @Option(
       names = "--sub-zone",
       defaultValue = "",
-      description = "Sub-zone of the caller, whose instances come before those of the zone.")
+      description = "The caller's sub-zone. Instances in it come before the rest of the zone.")
   private String subZone = "";
 
   @Option(
@@ -91,6 +91,7 @@ final class ResolveCommand extends Verb {
                     + " several revisions");
       }
       if (resolved.isGuarded()) {
+        // The mass-expiry guard keeps suspect instances listed, although they may have stopped.
         spec.commandLine()
             .getErr()
             .println("registryctl: the guard is engaged: suspect instances may be gone");

@@ -25,16 +25,17 @@ import org.xml.sax.SAXException;
 /**
  * Converts a response to fields with paths, for comparison: status, content type, encoding, and the
  * content of the body. Elements of lists are identified by their ids, so their order does not
- * matter. All times close to the current time are equal.
+ * matter. Timestamps within 20 minutes of the current time are replaced by "now", so that they
+ * compare as equal.
  */
 final class Fields {
   static final String STATUS = "status";
   static final String TYPE = "type";
 
-  /** The value that marks an element of a list. */
-  private static final String ELEMENT = "there";
+  /** The value for a list element that exists. Patterns in {@link KnownDifference} match it. */
+  private static final String PRESENT = "there";
 
-  private static final long NOW_MILLIS = 1_200_000;
+  private static final long NOW_TOLERANCE_MILLIS = 1_200_000;
 
   private final Map<String, String> fields = new TreeMap<>();
   private final long nowMillis;
@@ -48,7 +49,7 @@ final class Fields {
     read.fields.put(STATUS, Integer.toString(response.statusCode()));
     byte[] body = response.body();
     if (response.statusCode() >= 400) {
-      // Error texts are not compared.
+      // Error texts are not compared: "words" stands for any non-empty body.
       read.fields.put("body", body.length == 0 ? "none" : "words");
       return read.fields;
     }
@@ -87,12 +88,12 @@ final class Fields {
     } else if (value instanceof JsonArray array) {
       array.forEach(element -> {
         String elementPath = path + "[" + id(element) + "]";
-        fields.put(elementPath, ELEMENT);
+        fields.put(elementPath, PRESENT);
         add(elementPath, element);
       });
     } else {
       // 1 and "1" differ.
-      fields.put(path, moment(value.toString()));
+      fields.put(path, maskRecentTimestamp(value.toString()));
     }
   }
 
@@ -135,13 +136,13 @@ final class Fields {
         boolean isListed = name.equals("application") || name.equals("instance");
         String elementPath = path + "/" + name + (isListed ? "[" + id(child) + "]" : "");
         if (isListed) {
-          fields.put(elementPath, ELEMENT);
+          fields.put(elementPath, PRESENT);
         }
         add(elementPath, child);
       }
     }
     if (!hasElements) {
-      fields.put(path, moment(element.getTextContent().strip()));
+      fields.put(path, maskRecentTimestamp(element.getTextContent().strip()));
     }
   }
 
@@ -157,9 +158,10 @@ final class Fields {
   }
 
   /** Replaces times close to the current time by "now". Times that clients have sent are older. */
-  private String moment(String value) {
+  private String maskRecentTimestamp(String value) {
     String digits = value.replace("\"", "");
-    if (digits.matches("[0-9]{13}") && Math.abs(Long.parseLong(digits) - nowMillis) < NOW_MILLIS) {
+    if (digits.matches("[0-9]{13}")
+        && Math.abs(Long.parseLong(digits) - nowMillis) < NOW_TOLERANCE_MILLIS) {
       return value.replace(digits, "now");
     }
     return value;

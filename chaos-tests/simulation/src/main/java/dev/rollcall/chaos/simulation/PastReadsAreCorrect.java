@@ -19,18 +19,19 @@ import java.util.stream.IntStream;
  */
 @Observes(Executed.class)
 final class PastReadsAreCorrect implements Invariant {
+  /** The number of batches of applied entries between two checks. */
   static final int RANGES_BETWEEN_CHECKS = 64;
 
-  /** Each check reads all changes since that revision. */
+  /** The number of past states kept. Small, because checking one reads every change since then. */
   private static final int MOMENTS_MAX = 4;
 
   private static final List<ServiceKey> SERVICES =
       IntStream.range(0, SimClient.SERVICES).mapToObj(SimClient::serviceOf).toList();
 
   private final ArrayDeque<PastMoment> moments = new ArrayDeque<>();
-  private long ranges;
+  private long batches;
 
-  /** The state of a node at the revision of its keys. */
+  /** A node's services and keys at one revision, {@code keys.revision()}. */
   private record PastMoment(List<ServiceSnapshot> services, KeyView keys) {
     static PastMoment now(RegistryStore store) {
       return new PastMoment(SERVICES.stream().map(store::service).toList(), store.keyView());
@@ -39,7 +40,7 @@ final class PastReadsAreCorrect implements Invariant {
 
   @Override
   public void observe(Observation observation) {
-    if (observation instanceof Executed executed && ++ranges % RANGES_BETWEEN_CHECKS == 0) {
+    if (observation instanceof Executed executed && ++batches % RANGES_BETWEEN_CHECKS == 0) {
       var store = executed.store();
       var status = store.status();
       for (PastMoment moment : moments) {

@@ -33,7 +33,7 @@ public final class ServiceCaches {
       ServiceCache cache, CompletableFuture<ServiceCache> first, RecentAddresses recentAddresses) {}
 
   /**
-   * Creates the object without caches.
+   * Starts empty; the first lookup of a service adds its cache.
    *
    * @param changed called with the name of each service whose instances have changed, on the
    *     client's callback thread

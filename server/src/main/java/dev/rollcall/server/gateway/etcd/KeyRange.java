@@ -17,7 +17,7 @@ import java.util.Optional;
  * another, in byte order. Keys of the registry are UTF-8, but the bounds may be any bytes.
  *
  * @param from the first key
- * @param end empty for a single key; one zero byte for all keys from the first one on
+ * @param end the exclusive upper bound; empty for a single key; one zero byte for no upper bound
  */
 record KeyRange(ByteString from, ByteString end) {
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -37,6 +37,7 @@ record KeyRange(ByteString from, ByteString end) {
     }
   }
 
+  /** Returns whether the range is a single key. */
   boolean isOne() {
     return end.isEmpty();
   }
@@ -76,8 +77,8 @@ record KeyRange(ByteString from, ByteString end) {
   }
 
   /**
-   * Returns whether the upper bound is the lower one up to and including the first different byte,
-   * incremented by one. Then the range ends with the last key that has this prefix.
+   * Returns whether {@code end} is a prefix of {@code from} with its last byte incremented, as in
+   * the range from "abc1" to "abd". All keys of the range then have that prefix ("abc").
    */
   private boolean isPrefixEnd(int common) {
     return !isOpen()
@@ -110,12 +111,12 @@ record KeyRange(ByteString from, ByteString end) {
     return text.substring(0, control);
   }
 
-  /** Returns the permission to read the range. */
+  /** Returns the permission that a caller needs to read the range. */
   Need readNeed(String namespace) {
     return need(Right.READ_KEYS, namespace);
   }
 
-  /** Returns the permission to write the range. */
+  /** Returns the permission that a caller needs to write the range. */
   Need writeNeed(String namespace) {
     return need(Right.WRITE_KEYS, namespace);
   }

@@ -15,6 +15,7 @@ import reactor.core.publisher.Mono;
  * refused.
  */
 final class FailoverExchange extends ReactorLoadBalancerExchangeFilterFunction {
+  /** Runs the attempts of a call, including the retries. */
   private final ReactiveCalls calls;
 
   FailoverExchange(
@@ -28,6 +29,7 @@ final class FailoverExchange extends ReactorLoadBalancerExchangeFilterFunction {
   @Override
   public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
     String service = request.url().getHost();
+    // The last argument, partialOutcome, returns null: a canceled call has no response to report.
     return service == null
         ? super.filter(request, next)
         : calls.call(service, () -> super.filter(request, new ReportingExchange(next)), () -> null);

@@ -14,7 +14,7 @@ final class ReactiveCalls {
   }
 
   /**
-   * Sends a call.
+   * Sends a call, with retries at other instances.
    *
    * @param attempt chooses an instance and calls it
    * @param partialOutcome returns the outcome of a partial response when the caller cancels the
