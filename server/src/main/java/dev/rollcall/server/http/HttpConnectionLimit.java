@@ -8,13 +8,18 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Attributes;
 import org.eclipse.jetty.util.Callback;
 
 /**
  * Refuses requests on connections above the limit, and closes these connections, so that a client
- * gets an error instead of waiting. The pages for operators are always served.
+ * gets an error instead of waiting. A connection that was once served stays served: otherwise new
+ * connections would close those of clients that renew their leases, which would all reconnect. The
+ * pages for operators are always served.
  */
 final class HttpConnectionLimit extends Handler.Wrapper {
+  private static final String ADMITTED = HttpConnectionLimit.class.getName() + ".admitted";
+
   private final ServerConnector connector;
   private final int connectionsMax;
 
@@ -26,8 +31,7 @@ final class HttpConnectionLimit extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    boolean isLimitExceeded = connector.getConnectedEndPoints().size() > connectionsMax;
-    if (!isLimitExceeded || Pages.isPage(request)) {
+    if (isAdmitted(request.getConnectionMetaData()) || Pages.isPage(request)) {
       return super.handle(request, response, callback);
     }
     response.setStatus(503);
@@ -37,5 +41,16 @@ final class HttpConnectionLimit extends Handler.Wrapper {
     String line = "this node has reached its limit of connections; use another node\n";
     response.write(true, ByteBuffer.wrap(line.getBytes(UTF_8)), callback);
     return true;
+  }
+
+  private boolean isAdmitted(Attributes connection) {
+    if (connection.getAttribute(ADMITTED) != null) {
+      return true;
+    }
+    boolean hasRoom = connector.getConnectedEndPoints().size() <= connectionsMax;
+    if (hasRoom) {
+      connection.setAttribute(ADMITTED, true);
+    }
+    return hasRoom;
   }
 }

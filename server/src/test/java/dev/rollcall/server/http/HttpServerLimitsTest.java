@@ -59,6 +59,27 @@ class HttpServerLimitsTest {
   }
 
   @Test
+  void connectionAboveTheLimitDoesNotCloseEarlierOnes() throws IOException {
+    String probe = "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    try (var first = new RawHttp(server.port());
+        var second = new RawHttp(server.port())) {
+      for (RawHttp connection : List.of(first, second)) {
+        connection.send(probe);
+        assertThat(connection.line()).isEqualTo("HTTP/1.1 200 OK");
+      }
+      try (var third = new RawHttp(server.port())) {
+        third.send(probe);
+        assertThat(third.line()).isEqualTo("HTTP/1.1 200 OK");
+
+        first.send("GET /v1/services" + END);
+
+        // This server has no routes for clients, so the request gets as far as that refusal.
+        assertThat(first.rest()).contains("NOT_READY").doesNotContain("limit of connections");
+      }
+    }
+  }
+
+  @Test
   void connectionAboveTheLimitServesOnlyThePagesForOperators() throws IOException {
     try (var first = new RawHttp(server.port());
         var second = new RawHttp(server.port())) {
