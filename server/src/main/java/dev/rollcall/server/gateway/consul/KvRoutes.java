@@ -22,6 +22,7 @@ import dev.rollcall.server.keys.KeyWait;
 import dev.rollcall.server.request.Call;
 import dev.rollcall.server.request.Consistency;
 import dev.rollcall.server.request.FreshView;
+import dev.rollcall.server.request.ReadView;
 import dev.rollcall.server.request.RequestHandler;
 import dev.rollcall.settings.Durations;
 import dev.rollcall.store.access.Need;
@@ -417,12 +418,14 @@ final class KvRoutes {
     OptionalLong lease = KvSession.leaseId(id);
     if (lease.isPresent()
         && Answers.await(handler.renew(registryCall, List.of(lease.getAsLong()))).getFirst() > 0) {
+      // This node may not have applied the creation of the session yet.
       Optional<KvSession> session =
-          handler
-              .view(registryCall.caller())
-              .keys(List.of(readNeed()))
-              .key(NAMESPACE, KvSession.PREFIX + id)
-              .flatMap(KvSession::of);
+          findSession(handler.view(registryCall.caller()), id)
+              .or(() ->
+                  findSession(
+                      Answers.await(handler.read(registryCall, new Consistency.Linearizable()))
+                          .view(),
+                      id));
       if (session.isPresent()) {
         var json = new JsonArray();
         json.add(session.get().json());
@@ -430,6 +433,12 @@ final class KvRoutes {
       }
     }
     throw ConsulQuery.refusal(404, "Session id '%s' not found".formatted(id));
+  }
+
+  private static Optional<KvSession> findSession(ReadView view, String id) {
+    return view.keys(List.of(readNeed()))
+        .key(NAMESPACE, KvSession.PREFIX + id)
+        .flatMap(KvSession::of);
   }
 
   /** Refuses methods other than PUT, as Consul does for all changes. */

@@ -380,10 +380,8 @@ final class EurekaRegistrations {
     try {
       Answers.await(handler.read(limitedCall, new Consistency.MinRevision(revision)));
     } catch (Refused e) {
-      // The write is committed, but this node has not applied it yet.
-      if (e.refusal().reason() != ErrorReason.TOO_FAR_BEHIND) {
-        throw e;
-      }
+      // The write is committed. An error would tell the client that it was not executed.
+      return;
     }
   }
 

@@ -56,6 +56,15 @@ class EurekaAdversityTest {
     server.close();
   }
 
+  /** The node reads after a registration, and the caller's limit refuses that read. */
+  @Test
+  void executedRegistrationIsNotReportedAsRefused(@TempDir Path other) {
+    try (var limited = TestNode.single(other, "--caller-requests-max=1");
+        var calls = new EurekaCalls(limited.httpAddress())) {
+      assertThat(calls.register(instance("ORDERS", "i-1", DIRTY))).isEqualTo(204);
+    }
+  }
+
   @Test
   void invalidFieldsDoNotBreakResponsesForOtherClients() {
     var accepted = new AtomicInteger();
