@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the deadlines of leases in the leader's memory, and proposes the end of lapsed ones. Used
@@ -64,6 +65,7 @@ public final class LeaseExpirer {
   private final int batchesMax;
 
   private final LeaseClock leaseClock = new LeaseClock();
+  private final ReturnGrace returning = new ReturnGrace();
   private final LeaseTimers timers;
   private final ParkedRenewals parked = new ParkedRenewals();
   private final Set<Batch> proposed = new LinkedHashSet<>();
@@ -73,6 +75,8 @@ public final class LeaseExpirer {
   private final Set<Long> abandoned = new HashSet<>();
   // 0 while idle.
   private long term;
+  private BooleanSupplier hasJustStarted = () -> false;
+  private volatile BooleanSupplier isOverloaded = () -> false;
   private volatile int lapsed;
   private final LongAdder expired = new LongAdder();
 
@@ -122,6 +126,19 @@ public final class LeaseExpirer {
   }
 
   /**
+   * Enables the {@link ReturnGrace} for leaderships that begin while this node has just started.
+   * Set once, before the apply thread runs.
+   */
+  void expectReturningFleet(BooleanSupplier whileJustStarted) {
+    hasJustStarted = whileJustStarted;
+  }
+
+  /** See {@link Registry#spareLeasesWhile}. Thread-safe. */
+  void spareWhile(BooleanSupplier overloaded) {
+    isOverloaded = overloaded;
+  }
+
+  /**
    * Begins a leadership, after all earlier committed entries were applied: every lease gets its
    * full TTL.
    */
@@ -130,6 +147,7 @@ public final class LeaseExpirer {
     abandoned.clear();
     term = newTerm;
     leaseClock.start(clock.nanoTime());
+    returning.start(hasJustStarted.getAsBoolean(), leases.size(), leaseClock.confirmedNanos());
     guard.leadershipStarted(newTerm, leaseClock.confirmedNanos());
     leases.forEachTtl(this::begin);
   }
@@ -249,6 +267,9 @@ public final class LeaseExpirer {
       } else if (timers.state(slot) == LeaseTimers.EXPIRING) {
         parked.park(leaseIds[i], renewal, i);
       } else {
+        if (timers.route(slot) == FailoverGrace.UNKNOWN) {
+          returning.firstRenewal(timers.ttlMillis(slot), timers.deadlineNanos(slot), present);
+        }
         extend(slot, present);
         timers.route(slot, route);
         renewal.put(i, timers.ttlMillis(slot));
@@ -291,7 +312,9 @@ public final class LeaseExpirer {
     long now = leaseClock.confirmedNanos();
     long renewedNanos =
         timers.deadlineNanos(slot) - TimeUnit.MILLISECONDS.toNanos(timers.ttlMillis(slot));
-    if (grace.spares(leaseId, timers.route(slot), renewedNanos, now)) {
+    if (grace.spares(leaseId, timers.route(slot), renewedNanos, now)
+        || returning.spares(now)
+        || isOverloaded.getAsBoolean()) {
       timers.spare(slot, now + SPARED_NANOS);
       if (leases.isSuspect(leaseId)) {
         timers.markSuspect(slot);

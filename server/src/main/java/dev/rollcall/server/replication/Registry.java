@@ -24,11 +24,13 @@ import dev.rollcall.store.watch.WatchHub;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -48,6 +50,9 @@ public final class Registry implements AutoCloseable {
   /** The longest pause between ticks. A request with an earlier deadline ends it. */
   public static final Duration PAUSE_MAX = Duration.ofMillis(200);
 
+  /** A node counts as just started until it has known a leader for this long. */
+  private static final long JUST_STARTED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private final Clock clock;
   private final MemberClocks members;
   private final ReplicatedClock stamps;
@@ -63,6 +68,7 @@ public final class Registry implements AutoCloseable {
   private final KeepAlives keepAlives;
   private final LinearizableReader reader;
   private volatile CatchUp catchUp;
+  private volatile OptionalLong firstLeaderNanos = OptionalLong.empty();
 
   /**
    * Creates the registry and its node, which need each other.
@@ -97,6 +103,7 @@ public final class Registry implements AutoCloseable {
             this::expire,
             clock,
             limits.expiryBatchesMax());
+    expirer.expectReturningFleet(this::hasJustStarted);
     members = new MemberClocks(clock);
     stamps = new ReplicatedClock(clock, this::agreedMillis, () -> store.status().wallMillis());
     var deadlines = new DeadlineProposer(store::nextDeadlineMillis, this::propose, stamps);
@@ -281,6 +288,14 @@ public final class Registry implements AutoCloseable {
   }
 
   /**
+   * Sets a condition under which this node, as leader, keeps lapsed leases: renewals of living
+   * clients may then be late. It is checked on the apply thread, so it must be quick.
+   */
+  public void spareLeasesWhile(BooleanSupplier isOverloaded) {
+    expirer.spareWhile(isOverloaded);
+  }
+
+  /**
    * Sets an action that ends a pause of the ticks; it may run on any thread, and must be quick. Set
    * once, before the first pause.
    */
@@ -313,6 +328,9 @@ public final class Registry implements AutoCloseable {
     timers.runDue(clock.nanoTime());
     var status = node.status();
     catchUp = catchUp.next(status, clock.nanoTime(), node.electionTimeoutNanos());
+    if (firstLeaderNanos.isEmpty() && status.leader().isPresent()) {
+      firstLeaderNanos = OptionalLong.of(clock.nanoTime());
+    }
     proposer.giveUpLostLeadership(status);
     retries.run(status);
     keepAlives.flush();
@@ -358,6 +376,11 @@ public final class Registry implements AutoCloseable {
   public void close() {
     requests.close();
     services.close();
+  }
+
+  private boolean hasJustStarted() {
+    long now = clock.nanoTime();
+    return now - firstLeaderNanos.orElse(now) < JUST_STARTED_NANOS;
   }
 
   private Set<NodeId> silentMembers() {

@@ -81,6 +81,11 @@
  * dev.rollcall.server.replication.FailoverGrace}): this does not change deadlines that were
  * reported to callers, and does not apply to leases that were renewed through a healthy node.
  *
+ * <p><i>Exception: a returning fleet.</i> A leader that has just started and has 1,000 leases or
+ * more keeps lapsed ones for 30 s, and up to five minutes while renewals arrive late ({@link
+ * dev.rollcall.server.replication.ReturnGrace}). So does an overloaded leader ({@link
+ * dev.rollcall.server.replication.Registry#spareLeasesWhile}).
+ *
  * <p><i>Exception: mass expiry.</i> When too many leases of a namespace lapse within a window of
  * lease time, its guard is engaged through the log before the end of any of them is proposed
  * ({@link dev.rollcall.server.replication.ExpiryGuard}): at most as many leases as the threshold

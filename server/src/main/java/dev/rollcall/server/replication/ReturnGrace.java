@@ -1,0 +1,58 @@
+package dev.rollcall.server.replication;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps lapsed leases while a large fleet returns to a leader that has just started. After an
+ * outage all clients reconnect at once, and a renewal may then take longer than a TTL. The guard
+ * does not cover this: it lets a small share of the leases expire, and all leases with keys.
+ *
+ * <p>The grace lasts {@link #WINDOW_NANOS}, and longer while first renewals still arrive late.
+ * Times are lease time. Used only by the apply thread.
+ */
+final class ReturnGrace {
+  /**
+   * The clients of fewer leases are served within seconds, even by nodes that have just started.
+   */
+  static final int LEASES_MIN = 1_000;
+
+  /** The number of late renewals that extends the grace, by a window from the first of them. */
+  static final int LATE_RENEWALS_MIN = 20;
+
+  static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(30);
+  static final long GRACE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+  /** The times of the latest late renewals, as a ring. */
+  private final long[] lateNanos = new long[LATE_RENEWALS_MIN];
+
+  private int oldest;
+  private long startNanos;
+  private boolean isActive;
+
+  /** Begins a leadership with this number of leases. */
+  void start(boolean hasJustStarted, int leases, long nowNanos) {
+    isActive = hasJustStarted && leases >= LEASES_MIN;
+    startNanos = nowNanos;
+    Arrays.fill(lateNanos, nowNanos);
+  }
+
+  /**
+   * Records the first renewal of a lease in this leadership. Clients usually renew after a third of
+   * the TTL, so a renewal in its second half is late.
+   */
+  void firstRenewal(int ttlMillis, long deadlineNanos, long nowNanos) {
+    if (spares(nowNanos)
+        && deadlineNanos - nowNanos < TimeUnit.MILLISECONDS.toNanos(ttlMillis) / 2) {
+      lateNanos[oldest] = nowNanos;
+      oldest = (oldest + 1) % LATE_RENEWALS_MIN;
+    }
+  }
+
+  /** Returns whether to keep lapsed leases for now. */
+  boolean spares(long nowNanos) {
+    return isActive
+        && nowNanos - lateNanos[oldest] < WINDOW_NANOS
+        && nowNanos - startNanos < GRACE_NANOS_MAX;
+  }
+}
