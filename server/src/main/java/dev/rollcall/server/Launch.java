@@ -76,6 +76,7 @@ final class Launch {
     Environment.applyOutput(config.output());
     warnings.forEach(log()::warn);
     Signals.handle(this::signalled);
+    Environment.compilerDirectives().ifPresent(CompilerDirectives::addInBackground);
     start(config);
   }
 

@@ -4,6 +4,7 @@ import dev.rollcall.server.config.ServerConfig.Output;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** The environment of the process; the only class that reads or changes it. */
 public final class Environment {
@@ -12,6 +13,11 @@ public final class Environment {
   /** The variables of the process. */
   public static Map<String, String> variables() {
     return System.getenv();
+  }
+
+  /** The file with directives for the JVM's compilers, if the start script names one. */
+  public static Optional<Path> compilerDirectives() {
+    return Optional.ofNullable(System.getProperty("rollcall.compiler.directives")).map(Path::of);
   }
 
   /** The home directory of the Java runtime. */

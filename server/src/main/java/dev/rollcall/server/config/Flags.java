@@ -117,7 +117,7 @@ final class Flags {
             "       registryd recover --data-dir=DIR [--yes]",
             "       registryd snapshot verify|inspect|restore FILE ...",
             "       registryd tls init|issue ...",
-            "       registryd aot-cache")
+            "       registryd aot-cache [--if-outdated]")
         .description(
             "",
             "Runs one node of a Rollcall cluster. Without any setting: a single-node registry on",
@@ -130,9 +130,11 @@ final class Flags {
                 + " or",
             "1h30m; sizes 1048576, 64MiB or 64m (both 64 x 1024 x 1024), 64MB (64 x 1000 x 1000).",
             "",
-            "Run aot-cache once after an installation: it starts and stops a second node, and"
-                + " stores the classes that Java has loaded, so that later starts take a second"
-                + " less. Needs Java 25.",
+            "Run aot-cache once after an installation or upgrade: it runs a temporary cluster under"
+                + " load for a minute, and stores which classes and methods Java has used. Nodes"
+                + " then start sooner, and serve three times as many requests in their first"
+                + " seconds. --if-outdated keeps a cache that is newer than the jars. Needs Java"
+                + " 25.",
             "")
         .footer(
             "",
