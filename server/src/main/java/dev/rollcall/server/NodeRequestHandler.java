@@ -6,6 +6,9 @@ import dev.rollcall.server.audit.AuditEvent;
 import dev.rollcall.server.audit.AuditLog;
 import dev.rollcall.server.audit.AuditedCommands;
 import dev.rollcall.server.config.ServerConfig;
+import dev.rollcall.server.overload.Backlog;
+import dev.rollcall.server.overload.LoadShedder;
+import dev.rollcall.server.overload.SheddableWrites;
 import dev.rollcall.server.replication.CatchUp;
 import dev.rollcall.server.replication.LinearizableRead;
 import dev.rollcall.server.replication.ReadPoint;
@@ -29,6 +32,7 @@ import dev.rollcall.server.request.WatchRequests;
 import dev.rollcall.server.watch.WatchPump;
 import dev.rollcall.store.RegistryStore;
 import dev.rollcall.store.access.Need;
+import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.command.Request;
 import dev.rollcall.store.instance.ServiceKey;
@@ -55,6 +59,7 @@ public final class NodeRequestHandler implements RequestHandler {
   private final CallerLimits limits;
   private final NamespaceLimits namespaces;
   private final WriteLimits writes;
+  private final LoadShedder shedder;
   private final AuditLog audit;
 
   /** An event loop, since virtual threads must not use the node's locks. */
@@ -72,6 +77,7 @@ public final class NodeRequestHandler implements RequestHandler {
       WatchPump watches,
       CallThreads loops,
       ServerConfig.Limits limits,
+      LoadShedder shedder,
       Clock clock,
       AuditLog audit) {}
 
@@ -80,6 +86,7 @@ public final class NodeRequestHandler implements RequestHandler {
     limits = new CallerLimits(parts.limits().callerRequests(), parts.clock());
     namespaces = new NamespaceLimits(parts.limits(), parts.store());
     writes = new WriteLimits(parts.store());
+    shedder = parts.shedder();
     audit = parts.audit();
     registry = parts.registry();
     store = parts.store();
@@ -122,9 +129,18 @@ public final class NodeRequestHandler implements RequestHandler {
         .or(() -> ContentRule.refusal(request.command()))
         .or(() -> namespaces.refusal(request.command()))
         .or(() -> writes.refusal(request))
+        .or(() -> overloadRefusal(request.command()))
         .map(refusal -> CompletableFuture.<Outcome>failedFuture(new Refused(refusal)))
         .orElseGet(() ->
-            futureOf(done -> registry.submit(call.caller(), request, call.deadlineNanos(), done)));
+            futureOf(
+                shedder.writes(),
+                done -> registry.submit(call.caller(), request, call.deadlineNanos(), done)));
+  }
+
+  private Optional<Refusal> overloadRefusal(Command command) {
+    return SheddableWrites.contains(command, store::instance)
+        ? shedder.refusalOfWrite()
+        : Optional.empty();
   }
 
   @Override
@@ -132,7 +148,16 @@ public final class NodeRequestHandler implements RequestHandler {
     // Either the node has already checked the caller's rights, or the rules are not enforced.
     String renewer = call.caller().isNode() ? "" : call.caller().name();
     return futureOf(
+        shedder.renewals(),
         done -> renewals.add(new RenewalRequest(renewer, leaseIds, call.deadlineNanos(), done)));
+  }
+
+  @Override
+  public void admitLookup() {
+    var refusal = shedder.refusalOfLookup();
+    if (refusal.isPresent()) {
+      throw new Refused(refusal.get());
+    }
   }
 
   @Override
@@ -144,17 +169,19 @@ public final class NodeRequestHandler implements RequestHandler {
     if (isOutdated()) {
       return CompletableFuture.failedFuture(new Refused(Refusal.CATCHING_UP));
     }
-    return this.<ReadPoint>futureOf(
-            done -> {
-              Consumer<Result<ReadPoint>> onLoop =
-                  result -> loops.execute(() -> done.accept(result));
-              if (level instanceof Consistency.Linearizable) {
-                reads.add(new LinearizableRead(call.deadlineNanos(), onLoop));
-              } else {
-                registry.read(level, call.deadlineNanos(), onLoop);
-              }
-            })
-        .thenApply(point -> new FreshView(view, point.lagMillis()));
+    long deadlineNanos = call.deadlineNanos();
+    // Other reads are not part of the backlog: they wait for as long as their caller chooses.
+    CompletableFuture<ReadPoint> point =
+        level instanceof Consistency.Linearizable
+            ? futureOf(
+                shedder.reads(),
+                done -> reads.add(new LinearizableRead(deadlineNanos, onLoop(done))))
+            : futureOf(done -> registry.read(level, deadlineNanos, onLoop(done)));
+    return point.thenApply(reached -> new FreshView(view, reached.lagMillis()));
+  }
+
+  private Consumer<Result<ReadPoint>> onLoop(Consumer<Result<ReadPoint>> done) {
+    return result -> loops.execute(() -> done.accept(result));
   }
 
   @Override
@@ -206,6 +233,22 @@ public final class NodeRequestHandler implements RequestHandler {
 
   private boolean isOutdated() {
     return registry.catchUp() == CatchUp.State.CATCHING_UP;
+  }
+
+  /** Starts a request, and counts it in a backlog until it has a result. */
+  private <T> CompletableFuture<T> futureOf(
+      Backlog backlog, Consumer<Consumer<Result<T>>> request) {
+    CompletableFuture<T> answered = futureOf(request);
+    Backlog.Entry entry = backlog.add();
+    var unused =
+        answered.whenComplete((value, thrown) -> {
+          if (thrown == null) {
+            entry.served();
+          } else {
+            entry.failed();
+          }
+        });
+    return answered;
   }
 
   private <T> CompletableFuture<T> futureOf(Consumer<Consumer<Result<T>>> request) {

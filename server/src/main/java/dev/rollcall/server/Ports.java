@@ -12,6 +12,7 @@ import dev.rollcall.server.http.Check;
 import dev.rollcall.server.http.HttpServer;
 import dev.rollcall.server.metrics.CallMetrics;
 import dev.rollcall.server.metrics.NodeMetrics;
+import dev.rollcall.server.overload.Backlog;
 import dev.rollcall.server.tls.NodeTls;
 import dev.rollcall.v1.LimitUse;
 import io.grpc.BindableService;
@@ -123,6 +124,11 @@ final class Ports {
 
   int httpPort() {
     return http.port();
+  }
+
+  /** The HTTP requests that wait for a thread. */
+  Backlog httpBacklog() {
+    return http.backlog();
   }
 
   /** The TLS settings of the three ports. */

@@ -32,6 +32,7 @@ import dev.rollcall.server.forward.GrpcPeerCalls;
 import dev.rollcall.server.gateway.spi.Protocol;
 import dev.rollcall.server.metrics.MeasuredDisk;
 import dev.rollcall.server.metrics.NodeMetrics;
+import dev.rollcall.server.overload.LoadShedder;
 import dev.rollcall.server.request.Refusal;
 import dev.rollcall.server.request.RequestHandler;
 import dev.rollcall.server.space.DiskSpace;
@@ -80,6 +81,7 @@ public final class RegistryServer implements AutoCloseable {
   private final RefusalLog refusals;
   private final Authorizer authorizer;
   private final WatchDriver watches;
+  private final LoadShedder shedder;
   private final RequestHandler handler;
   private final SnapshotStreams snapshots;
   private final DiskSpace disk;
@@ -127,18 +129,10 @@ public final class RegistryServer implements AutoCloseable {
           new Authorizer(
               node.store::access, node.commonClock(), refusals, config.isAccessRequired());
       watches = startWatches();
-      handler =
-          new AuthorizingRequestHandler(
-              new NodeRequestHandler(
-                  new NodeRequestHandler.Parts(
-                      node.registry,
-                      node.store,
-                      watches.pump(),
-                      ports.clientLoops,
-                      config.limits(),
-                      clock,
-                      audit)),
-              authorizer);
+      shedder = new LoadShedder(clock, ports.httpBacklog());
+      metrics.bindShedder(shedder);
+      node.registry.spareLeasesWhile(shedder::mayDelayRenewals);
+      handler = new AuthorizingRequestHandler(nodeHandler(), authorizer);
       snapshots = closers.add(snapshotStreams());
       health =
           new HealthReport(
@@ -242,6 +236,10 @@ public final class RegistryServer implements AutoCloseable {
     return node.store.status();
   }
 
+  LoadShedder loadShedder() {
+    return shedder;
+  }
+
   /**
    * Stops the node in order: sets it to not ready, transfers leadership, ends the streams, waits a
    * short time for running calls, and makes all data durable. Further calls do nothing.
@@ -317,6 +315,19 @@ public final class RegistryServer implements AutoCloseable {
                 ClusterService.forMembers(clusterParts(introduction)),
                 node.headers.historyId(),
                 node.identity.nodeId())));
+  }
+
+  private NodeRequestHandler nodeHandler() {
+    return new NodeRequestHandler(
+        new NodeRequestHandler.Parts(
+            node.registry,
+            node.store,
+            watches.pump(),
+            ports.clientLoops,
+            config.limits(),
+            shedder,
+            clock,
+            audit));
   }
 
   private WatchDriver startWatches() {

@@ -91,6 +91,11 @@ public final class AuthorizingRequestHandler implements RequestHandler {
   }
 
   @Override
+  public void admitLookup() {
+    handler.admitLookup();
+  }
+
+  @Override
   public CompletableFuture<FreshView> read(Call call, Consistency level) {
     return authorized(
         call,

@@ -86,6 +86,7 @@ public final class DiscoveryService {
 
   /** The matching instances of a service. */
   public CompletableFuture<ResolveResult> resolve(Call call, ResolveRequest request) {
+    admitFirstPage(request.getPageToken());
     var page = InstancePage.of(request);
     return handler
         .read(call, ConsistencyCodec.fromMessage(request.getConsistency()))
@@ -93,7 +94,7 @@ public final class DiscoveryService {
             reading -> filteredResponses.compute(call, work -> resolved(page, reading, work)));
   }
 
-  /** One instance. */
+  /** One instance. It is not shed, since agents read an instance before they remove it. */
   public CompletableFuture<GetInstanceResponse> getInstance(Call call, GetInstanceRequest request) {
     var named = request.getKey();
     var service = new ServiceKey(named.getNamespace(), named.getService());
@@ -106,6 +107,7 @@ public final class DiscoveryService {
   /** The services of a namespace. */
   public CompletableFuture<ListServicesResponse> listServices(
       Call call, ListServicesRequest request) {
+    admitFirstPage(request.getPageToken());
     var page = ServicePage.of(request);
     return handler
         .read(call, ConsistencyCodec.fromMessage(request.getConsistency()))
@@ -119,6 +121,13 @@ public final class DiscoveryService {
     return handler
         .read(call, ConsistencyCodec.fromMessage(request.getConsistency()))
         .thenCompose(reading -> rowThreads.compute(() -> explained(explanation, reading)));
+  }
+
+  /** Further pages are not refused, since that would waste the work for the earlier ones. */
+  private void admitFirstPage(String pageToken) {
+    if (pageToken.isEmpty()) {
+      handler.admitLookup();
+    }
   }
 
   private ExplainResponse explained(Explanation explanation, FreshView reading) {

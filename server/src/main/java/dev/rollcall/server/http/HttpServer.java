@@ -3,6 +3,7 @@ package dev.rollcall.server.http;
 import dev.rollcall.server.api.BindFailure;
 import dev.rollcall.server.config.HostPort;
 import dev.rollcall.server.config.Setting;
+import dev.rollcall.server.overload.Backlog;
 import dev.rollcall.server.tls.NodeTls.HttpTls;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,6 +36,13 @@ public final class HttpServer implements AutoCloseable {
    * server closed a connection just when the next request arrives, the heartbeat would fail.
    */
   private static final long IDLE_MILLIS_MAX = 75_000;
+
+  /**
+   * The connections that may wait to be accepted; the kernel lowers this to its own limit. With
+   * Java's default of 50, it drops most connection attempts of a fleet that returns after an
+   * outage.
+   */
+  private static final int ACCEPT_QUEUE_MAX = 65_535;
 
   /**
    * The maximum size of the request line and the headers. Larger ones are answered with 431, or 414
@@ -96,6 +104,7 @@ public final class HttpServer implements AutoCloseable {
     connector.setHost(bind.host());
     connector.setPort(bind.port());
     connector.setIdleTimeout(IDLE_MILLIS_MAX);
+    connector.setAcceptQueueSize(ACCEPT_QUEUE_MAX);
     server.addConnector(connector);
     server.addBean(
         new NetworkConnectionLimit(connectionsMax + Math.max(1, connectionsMax / 10), connector));
@@ -130,6 +139,11 @@ public final class HttpServer implements AutoCloseable {
   public void closeToClients() {
     requests.close();
     pages.close();
+  }
+
+  /** The requests that wait for a thread. */
+  public Backlog backlog() {
+    return requests.backlog();
   }
 
   /** The number of open connections. */

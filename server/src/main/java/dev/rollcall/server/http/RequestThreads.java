@@ -1,5 +1,7 @@
 package dev.rollcall.server.http;
 
+import dev.rollcall.raft.driver.Clock;
+import dev.rollcall.server.overload.Backlog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.http.HttpStatus;
@@ -14,6 +16,7 @@ import org.eclipse.jetty.util.Callback;
  * cost of a small request.
  */
 final class RequestThreads extends Handler.Wrapper {
+  private final Backlog backlog = new Backlog(Clock.SYSTEM);
   private volatile Optional<NonBlockingHandler> nonBlocking = Optional.empty();
 
   RequestThreads(Handler inside) {
@@ -31,6 +34,11 @@ final class RequestThreads extends Handler.Wrapper {
   /** Stops passing requests to the handler of {@link #open}. */
   void close() {
     nonBlocking = Optional.empty();
+  }
+
+  /** The requests whose virtual thread has not begun to run. */
+  Backlog backlog() {
+    return backlog;
   }
 
   /** Declares that this handler never blocks: requests that may block run on other threads. */
@@ -61,9 +69,13 @@ final class RequestThreads extends Handler.Wrapper {
   }
 
   private void start(Request request, Response response, Callback callback) {
+    Backlog.Entry entry = backlog.add();
     Thread.ofVirtual()
         .name("http-request")
-        .start(() -> handleOnThisThread(request, response, callback));
+        .start(() -> {
+          entry.served();
+          handleOnThisThread(request, response, callback);
+        });
   }
 
   private void handleOnThisThread(Request request, Response response, Callback callback) {

@@ -3,6 +3,7 @@ package dev.rollcall.server.metrics;
 import dev.rollcall.raft.core.Role;
 import dev.rollcall.raft.driver.RaftStatus;
 import dev.rollcall.server.backup.SnapshotStreams;
+import dev.rollcall.server.overload.LoadShedder;
 import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.watch.WatchPump;
 import dev.rollcall.store.GuardView;
@@ -123,6 +124,20 @@ public final class NodeMetrics implements AutoCloseable {
             "Time since this node had all that is committed; 0 on the leader, +Inf before the"
                 + " first time")
         .register(registry);
+  }
+
+  /** Adds the requests that were refused because of an overload. */
+  public void bindShedder(LoadShedder shedder) {
+    counter(
+        shedder,
+        "requests.shed.lookups",
+        "Lookups that this node refused because it was overloaded",
+        LoadShedder::refusedLookups);
+    counter(
+        shedder,
+        "requests.shed.writes",
+        "Writes that this node refused because it was overloaded",
+        LoadShedder::refusedWrites);
   }
 
   /** Adds the size of the registry. */

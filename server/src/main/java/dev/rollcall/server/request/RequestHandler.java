@@ -47,6 +47,14 @@ public interface RequestHandler {
    */
   CompletableFuture<List<Long>> renew(Call call, List<Long> leaseIds);
 
+  /**
+   * Admits a client's lookup of services. Call it before any work for the lookup, and never for a
+   * read that may be a step of a write, a lock or a watch.
+   *
+   * @throws Refused while the node is overloaded
+   */
+  void admitLookup();
+
   /** Waits until this node's state is as current as requested. */
   CompletableFuture<FreshView> read(Call call, Consistency level);
 

@@ -29,6 +29,9 @@ public class StoppedRequestHandler implements RequestHandler {
   }
 
   @Override
+  public void admitLookup() {}
+
+  @Override
   public CompletableFuture<FreshView> read(Call call, Consistency level) {
     return CompletableFuture.failedFuture(refused());
   }

@@ -8,6 +8,8 @@ import dev.rollcall.server.access.RefusalLog;
 import dev.rollcall.server.api.CallThreads;
 import dev.rollcall.server.audit.AuditLog;
 import dev.rollcall.server.config.ServerConfig;
+import dev.rollcall.server.overload.Backlog;
+import dev.rollcall.server.overload.LoadShedder;
 import dev.rollcall.server.request.RequestHandler;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -64,6 +66,7 @@ final class SimRequestHandler {
                 process.streams().pump(),
                 SAME_THREAD,
                 LIMITS,
+                new LoadShedder(clock, new Backlog(clock)),
                 clock,
                 audit(clock))),
         authorizer);

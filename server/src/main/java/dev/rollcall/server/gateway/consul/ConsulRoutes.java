@@ -211,6 +211,10 @@ public final class ConsulRoutes implements HttpRoutes {
   }
 
   private HttpAnswer answer(ConsulResource resource, ConsulQuery query, Call registryCall) {
+    // Blocking queries are not shed: they are the watches of Consul's clients.
+    if (resource.supportsBlockingQuery() && query.index() == 0) {
+      handler.admitLookup();
+    }
     var service =
         resource.isForService()
             ? Optional.of(service(resource, query))
@@ -358,7 +362,12 @@ public final class ConsulRoutes implements HttpRoutes {
           ConsulQuery.refusal(
               HttpErrors.status(refusal.reason()), "Permission denied: " + refusal.message());
       case NO_QUORUM -> ConsulQuery.refusal(500, "No cluster leader: " + refusal.message());
-      default -> ConsulQuery.refusal(HttpErrors.status(refusal.reason()), refusal.message());
+      default ->
+          new HttpRefusal(
+              HttpErrors.withRetryAfter(
+                  HttpAnswer.of(
+                      HttpErrors.status(refusal.reason()), HttpAnswer.PLAIN, refusal.message()),
+                  refusal));
     };
   }
 

@@ -223,6 +223,7 @@ public final class EurekaRoutes implements HttpRoutes {
       return HttpAnswer.empty(404);
     }
     if (call.method().equals(GET)) {
+      handler.admitLookup();
       view.requireCurrent();
     }
     List<String> rest = path.subList(1, path.size());

@@ -83,6 +83,11 @@ public final class HttpErrors {
             refusal.reason().name(),
             refusal.message(),
             refusal.metadata());
+    return withRetryAfter(answer, refusal);
+  }
+
+  /** Adds the header {@code Retry-After} if the refusal has a delay. */
+  public static HttpAnswer withRetryAfter(HttpAnswer answer, Refusal refusal) {
     return refusal
         .retryAfter()
         // Rounded up, since HTTP has only whole seconds.
