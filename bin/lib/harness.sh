@@ -15,3 +15,10 @@ rollcall_find_module() {
 rollcall_find_harness() {
   rollcall_find_module chaos-tests/drills
 }
+
+# Usage: rollcall_update_aot_cache [ARGUMENT...]; creates the cache of docs/operations.md for nodes that are measured
+# from their start, unless the arguments only ask for help. Exit code 2 of registryd means that Java is too old for it.
+rollcall_update_aot_cache() {
+  case " $* " in *' -h '* | *' --help '*) return ;; esac
+  "$ROLLCALL_HOME/bin/registryd" aot-cache --if-outdated > /dev/null || [ $? -eq 2 ] || exit 1
+}

@@ -2,6 +2,7 @@ package dev.rollcall.bench;
 
 import dev.rollcall.bench.fleet.FleetCommand;
 import dev.rollcall.bench.systems.BesideCommand;
+import dev.rollcall.bench.systems.SteadyCommand;
 import dev.rollcall.testkit.node.NodeProcess;
 import dev.rollcall.testkit.node.NodeProgram;
 import java.nio.file.Path;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Command;
       DnsCost.class,
       XdsLoad.class,
       FleetCommand.class,
-      BesideCommand.class
+      BesideCommand.class,
+      SteadyCommand.class
     },
     synopsisSubcommandLabel = "COMMAND")
 public final class Bench {

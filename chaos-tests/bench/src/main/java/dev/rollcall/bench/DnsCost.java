@@ -2,6 +2,7 @@ package dev.rollcall.bench;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.rollcall.testkit.load.KeptConnection;
 import dev.rollcall.testkit.node.FreePorts;
 import dev.rollcall.testkit.node.NodeProcess;
 import dev.rollcall.testkit.node.NodeProgram;

@@ -1,12 +1,13 @@
 package dev.rollcall.bench;
 
-import dev.rollcall.bench.KeptConnection.Response;
+import dev.rollcall.testkit.load.EurekaBodies;
+import dev.rollcall.testkit.load.KeptConnection;
+import dev.rollcall.testkit.load.KeptConnection.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +117,7 @@ final class EurekaFleet implements AutoCloseable {
       try (var connection = new KeptConnection(ports.get(number % ports.size()))) {
         if (!isRegistered) {
           client.register(connection);
-          count(connection.send("GET", "/eureka/apps/"), fetches);
+          count(sendUntilAdmitted(connection, "GET", "/eureka/apps/", new byte[0]), fetches);
           isRegistered = true;
           registered.countDown();
         }
@@ -134,6 +135,17 @@ final class EurekaFleet implements AutoCloseable {
         dueNanos = System.nanoTime() + periodNanos;
       }
     }
+  }
+
+  /** Sends a request again whenever an overloaded node names a retry delay. */
+  private Response sendUntilAdmitted(
+      KeptConnection connection, String method, String target, byte[] body) throws IOException {
+    Response response = connection.send(method, target, body);
+    while (response.retryAfter().isPositive() && !isClosed) {
+      sleepUntil(System.nanoTime() + response.retryAfter().toNanos());
+      response = connection.send(method, target, body);
+    }
+    return response;
   }
 
   private void count(Response response, LongAdder counter) {
@@ -172,8 +184,8 @@ final class EurekaFleet implements AutoCloseable {
     }
 
     void register(KeptConnection connection) throws IOException {
-      byte[] body = instance(app, id, lastDirty, number).getBytes(StandardCharsets.UTF_8);
-      Response response = connection.send("POST", "/eureka/apps/" + app, body);
+      byte[] body = EurekaBodies.registration(app, id, lastDirty, number);
+      Response response = sendUntilAdmitted(connection, "POST", "/eureka/apps/" + app, body);
       if (response.status() != 204) {
         throw new IOException("registration failed with status " + response.status());
       }
@@ -194,36 +206,6 @@ final class EurekaFleet implements AutoCloseable {
       Matcher hash = HASH.matcher(text);
       return hash.find() ? hash.group(1) : "";
     }
-  }
-
-  /** Returns the JSON of an instance, as written by eureka-client 2 with Spring's defaults. */
-  private static String instance(String app, String id, long lastDirty, int number) {
-    return """
-    {"instance":{"instanceId":"%1$s","app":"%2$s","appGroupName":null,"ipAddr":"10.0.%3$d.%4$d",\
-    "sid":"na","homePageUrl":"http://host-%5$d:8080/",\
-    "statusPageUrl":"http://host-%5$d:8080/actuator/info",\
-    "healthCheckUrl":"http://host-%5$d:8080/actuator/health","secureHealthCheckUrl":null,\
-    "vipAddress":"%6$s","secureVipAddress":"%6$s","countryId":1,\
-    "dataCenterInfo":{\
-    "@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"},\
-    "hostName":"host-%5$d","status":"UP","overriddenStatus":"UNKNOWN",\
-    "leaseInfo":{"renewalIntervalInSecs":30,"durationInSecs":90,"registrationTimestamp":0,\
-    "lastRenewalTimestamp":0,"evictionTimestamp":0,"serviceUpTimestamp":0},\
-    "isCoordinatingDiscoveryServer":false,"lastUpdatedTimestamp":"%7$d",\
-    "lastDirtyTimestamp":"%7$d",\
-    "actionType":null,"asgName":null,"port":{"$":8080,"@enabled":"true"},\
-    "securePort":{"$":443,"@enabled":"false"},\
-    "metadata":{"management.port":"8080","build":"%7$d","zone":"z%8$d"}}}\
-    """
-        .formatted(
-            id,
-            app,
-            number >> 8,
-            number & 255,
-            number,
-            app.toLowerCase(Locale.ROOT),
-            lastDirty,
-            number % 3);
   }
 
   private static void sleepUntil(long nanos) {

@@ -1,5 +1,6 @@
 package dev.rollcall.bench;
 
+import dev.rollcall.testkit.load.KeptConnection;
 import dev.rollcall.testkit.node.ChildProcess;
 import dev.rollcall.testkit.node.NodeProcess;
 import java.io.IOException;

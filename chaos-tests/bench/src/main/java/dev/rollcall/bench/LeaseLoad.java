@@ -190,7 +190,7 @@ final class LeaseLoad implements Callable<Integer> {
   private long[] grant(ManagedChannel channel, int count, Duration ttl) {
     var stub = RegistrationGrpc.newStub(channel).withWaitForReady();
     var ids = new long[count];
-    var open = new Semaphore(512);
+    var open = new Semaphore(256);
     for (int i = 0; i < count; i++) {
       open.acquireUninterruptibly();
       int at = i;
@@ -218,7 +218,7 @@ final class LeaseLoad implements Callable<Integer> {
             }
           });
     }
-    open.acquireUninterruptibly(512);
+    open.acquireUninterruptibly(256);
     if (LongStream.of(ids).anyMatch(id -> id == 0)) {
       throw new IllegalStateException("a lease was not granted");
     }

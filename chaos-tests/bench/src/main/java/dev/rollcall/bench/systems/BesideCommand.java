@@ -27,6 +27,12 @@ import picocli.CommandLine.TypeConversionException;
       "Runs the same workloads on three nodes each of Rollcall, etcd and ZooKeeper, alternately on"
           + " this machine, and prints a table.",
       "Latencies at a fixed rate are measured from the scheduled time of each request."
+    },
+    exitCodeListHeading = "Exit codes:%n",
+    exitCodeList = {
+      "0:new nodes met their goals, or were not compared with etcd, or --quick was given",
+      "1:new nodes missed a goal",
+      "2:wrong usage"
     })
 public final class BesideCommand implements Callable<Integer> {
   private static final int ROUNDS = 3;
@@ -118,7 +124,20 @@ public final class BesideCommand implements Callable<Integer> {
     if (picture != null) {
       Files.writeString(picture, Picture.svg(results));
     }
-    return 0;
+    // The client of a quick run is hardly warm, so its figures decide nothing.
+    List<Row> missed =
+        isQuick || !peers.contains(Peer.ETCD) ? List.of() : missedByNewNodes(measurements, results);
+    missed.forEach(row -> out.printf("New nodes missed their goal: %s%n", row.text()));
+    return missed.isEmpty() ? 0 : 1;
+  }
+
+  /** Returns the rows of cold nodes whose goal was missed, or which could not be measured. */
+  static List<Row> missedByNewNodes(List<Measurement> measurements, Results results) {
+    return measurements.stream()
+        .filter(measurement -> measurement.stage() == Measurement.Stage.COLD)
+        .flatMap(measurement -> measurement.rows().stream())
+        .filter(row -> row.hasGoal() && !results.isGoalReached(row).orElse(false))
+        .toList();
   }
 
   List<Measurement> measurements() {

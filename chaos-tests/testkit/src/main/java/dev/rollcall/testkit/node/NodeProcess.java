@@ -1,8 +1,10 @@
 package dev.rollcall.testkit.node;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -210,13 +212,31 @@ public final class NodeProcess implements AutoCloseable {
   /** Returns whether {@code /readyz} reports that the node is ready. */
   public boolean isReady() {
     try {
-      var page = URI.create("http://" + httpAddress() + "/readyz").toURL();
-      var connection = (HttpURLConnection) page.openConnection();
-      connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
-      connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
-      return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
+      return get("/readyz").getResponseCode() == HttpURLConnection.HTTP_OK;
     } catch (IOException e) {
       return false; // not listening yet
     }
+  }
+
+  /** Returns the sum of a metric over all its labels. */
+  public double metric(String name) {
+    try (InputStream page = get("/metrics").getInputStream()) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+          .reduce(Double::sum)
+          .orElseThrow(() -> new ProcessFailure("/metrics has no " + name));
+    } catch (IOException e) {
+      throw new ProcessFailure("/metrics of %s cannot be read: %s".formatted(httpAddress(), e));
+    }
+  }
+
+  private HttpURLConnection get(String path) throws IOException {
+    var page = URI.create("http://" + httpAddress() + path).toURL();
+    var connection = (HttpURLConnection) page.openConnection();
+    connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
+    connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
+    return connection;
   }
 }

@@ -1,13 +1,15 @@
-package dev.rollcall.bench;
+package dev.rollcall.testkit.load;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Locale;
 
 /**
@@ -15,15 +17,16 @@ import java.util.Locale;
  * and does not decompress responses, so that the load generator uses little CPU time. Not
  * thread-safe.
  */
-final class KeptConnection implements AutoCloseable {
+public final class KeptConnection implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
+  private static final int COPY_BYTES_MAX = 64 << 10;
 
   private final int port;
   private Socket socket;
   private InputStream in;
 
   /** Connects to a server on this machine. */
-  KeptConnection(int port) throws IOException {
+  public KeptConnection(int port) throws IOException {
     this.port = port;
     socket = open();
     in = new BufferedInputStream(socket.getInputStream(), 1 << 14);
@@ -37,33 +40,51 @@ final class KeptConnection implements AutoCloseable {
   }
 
   /** A response with its compressed body. */
-  static final class Response {
+  public static final class Response {
     private final int status;
+    private final Duration retryAfter;
     private final byte[] body;
 
-    private Response(int status, byte[] body) {
+    private Response(int status, Duration retryAfter, byte[] body) {
       this.status = status;
+      this.retryAfter = retryAfter;
       this.body = body;
     }
 
-    int status() {
+    public int status() {
       return status;
     }
 
-    byte[] body() {
+    /** Returns the header {@code Retry-After}; zero without it. */
+    public Duration retryAfter() {
+      return retryAfter;
+    }
+
+    public byte[] body() {
       return body;
     }
   }
 
   /** Sends a request without a body. */
-  Response send(String method, String target) throws IOException {
+  public Response send(String method, String target) throws IOException {
     return send(method, target, new byte[0]);
   }
 
-  /** Sends a request, with a JSON body for POST. */
-  Response send(String method, String target, byte[] body) throws IOException {
+  /** Sends a request, with a JSON body unless that is empty. */
+  public Response send(String method, String target, byte[] body) throws IOException {
+    write(method, target, body);
+    return receive(true);
+  }
+
+  /** Sends a GET request, and discards the body of a successful response, which may be large. */
+  public Response fetch(String target) throws IOException {
+    write("GET", target, new byte[0]);
+    return receive(false);
+  }
+
+  private void write(String method, String target, byte[] body) throws IOException {
     String length =
-        method.equals("POST")
+        body.length > 0
             ? "Content-Type: application/json\r\nContent-Length: %d\r\n".formatted(body.length)
             : "";
     String head =
@@ -81,13 +102,13 @@ final class KeptConnection implements AutoCloseable {
     System.arraycopy(first, 0, all, 0, first.length);
     System.arraycopy(body, 0, all, first.length, body.length);
     socket.getOutputStream().write(all);
-    return receive();
   }
 
-  private Response receive() throws IOException {
+  private Response receive(boolean keepsBody) throws IOException {
     String status = readLine();
     int code = Integer.parseInt(status.substring(9, 12));
     int length = 0;
+    Duration retryAfter = Duration.ZERO;
     boolean isChunked = false;
     boolean closesConnection = false;
     for (String header = readLine(); !header.isEmpty(); header = readLine()) {
@@ -95,27 +116,45 @@ final class KeptConnection implements AutoCloseable {
       if (lower.startsWith("content-length:")) {
         length = Integer.parseInt(lower.substring(15).strip());
       }
+      if (lower.startsWith("retry-after:")) {
+        retryAfter = Duration.ofSeconds(Long.parseLong(lower.substring(12).strip()));
+      }
       isChunked |= lower.equals("transfer-encoding: chunked");
       closesConnection |= lower.equals("connection: close");
     }
-    byte[] body = isChunked ? readChunks() : in.readNBytes(length);
+    var body = new ByteArrayOutputStream();
+    OutputStream out = keepsBody || code != 200 ? body : OutputStream.nullOutputStream();
+    if (isChunked) {
+      copyChunks(out);
+    } else {
+      copy(length, out);
+    }
     if (closesConnection) {
       close();
       socket = open();
       in = new BufferedInputStream(socket.getInputStream(), 1 << 14);
     }
-    return new Response(code, body);
+    return new Response(code, retryAfter, body.toByteArray());
   }
 
-  private byte[] readChunks() throws IOException {
-    var body = new ByteArrayOutputStream();
-    while (true) {
-      int length = Integer.parseInt(readLine().split(";", 2)[0].strip(), 16);
-      body.write(in.readNBytes(length));
+  private void copyChunks(OutputStream out) throws IOException {
+    int length;
+    do {
+      length = Integer.parseInt(readLine().split(";", 2)[0].strip(), 16);
+      copy(length, out);
       readLine();
-      if (length == 0) {
-        return body.toByteArray();
+    } while (length > 0);
+  }
+
+  private void copy(int length, OutputStream out) throws IOException {
+    byte[] buffer = new byte[Math.min(length, COPY_BYTES_MAX)];
+    for (int left = length; left > 0; ) {
+      int count = in.read(buffer, 0, Math.min(left, buffer.length));
+      if (count < 0) {
+        throw new EOFException("the server closed the connection");
       }
+      out.write(buffer, 0, count);
+      left -= count;
     }
   }
 
