@@ -13,6 +13,7 @@ import dev.rollcall.chaos.interop.ClientCheck;
 import dev.rollcall.chaos.interop.EurekaCheck;
 import dev.rollcall.chaos.manual.OperationsDrill;
 import dev.rollcall.chaos.mutants.KnownBugs;
+import dev.rollcall.chaos.outage.ReturnDrill;
 import dev.rollcall.chaos.process.AccessDrill;
 import dev.rollcall.chaos.process.LeaderKill;
 import dev.rollcall.chaos.process.ReplaceAll;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Command;
       ReleasedClients.class,
       ReplaceAll.class,
       RestoreDrill.class,
+      ReturnDrill.class,
       SmallNodes.class,
       SpringCheck.class,
       KnownBugs.class,
