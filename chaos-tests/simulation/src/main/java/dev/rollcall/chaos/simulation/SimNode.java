@@ -41,6 +41,11 @@ import org.jspecify.annotations.Nullable;
  * reality.
  */
 final class SimNode {
+  private static final int STARTS_PER_POWER_LOSS = 5;
+
+  /** About the number of disk operations with which a start copies the tail of the log. */
+  private static final int OPERATIONS_OF_AN_OPEN = 12;
+
   private final SimCluster cluster;
   private final VirtualTime time;
   private final RandomGenerator random;
@@ -71,6 +76,7 @@ final class SimNode {
   private long snapshotsStalledUntilNanos;
   private int slowness = 1;
   private long slowUntilNanos;
+  private int starts;
   private boolean powerEnds;
   private boolean crashesInWrite; // then a stall does not delay writes
   private Runnable onStateFailure = () -> {};
@@ -235,6 +241,9 @@ final class SimNode {
       cluster.world().report(new Started(number));
       faults.ignoreEarlierFailures();
       try {
+        if (++starts % STARTS_PER_POWER_LOSS == 0) {
+          losePowerWhileOpeningTheLog();
+        }
         var opened = SegmentedLog.open(observedDisk(), identity, cluster.config().log());
         log = opened;
         if (opened.lastIndex() > lastIndexBefore) {
@@ -250,6 +259,19 @@ final class SimNode {
       }
       process.start();
     }
+  }
+
+  /** Interrupts the copying of the log's tail. Other power losses only hit running processes. */
+  private void losePowerWhileOpeningTheLog() {
+    disk.endPowerAfter(random.nextInt(OPERATIONS_OF_AN_OPEN));
+    try {
+      var unused = SegmentedLog.open(observedDisk(), identity, cluster.config().log());
+    } catch (LogFailure e) {
+      if (disk.hasPower()) {
+        throw e;
+      }
+    }
+    disk.crash(MemoryDisk.Loss.SOME);
   }
 
   private Disk observedDisk() {
