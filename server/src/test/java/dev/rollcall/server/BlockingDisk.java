@@ -4,18 +4,18 @@ import dev.rollcall.raft.log.Disk;
 import java.util.concurrent.CountDownLatch;
 
 /** Wraps real disks. Forcing data to them blocks from {@link #block} until {@link #release}. */
-final class BlockingDisk {
+public final class BlockingDisk {
   private volatile CountDownLatch gate = new CountDownLatch(0);
 
-  void block() {
+  public void block() {
     gate = new CountDownLatch(1);
   }
 
-  void release() {
+  public void release() {
     gate.countDown();
   }
 
-  Disk wrap(Disk disk) {
+  public Disk wrap(Disk disk) {
     return InterceptedDisk.wrap(disk, () -> gate.await());
   }
 }

@@ -2,11 +2,13 @@ package dev.rollcall.server;
 
 import dev.rollcall.raft.core.Role;
 import dev.rollcall.raft.driver.Clock;
+import dev.rollcall.server.config.ServerConfig;
 import dev.rollcall.testkit.node.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,16 +41,33 @@ public final class ThreeNodes implements AutoCloseable {
    */
   public ThreeNodes(
       Path directory, IntFunction<Stream<String>> furtherFlags, IntFunction<Clock> clocks) {
+    this(directory, furtherFlags, (number, config) -> TestNode.start(config, clocks.apply(number)));
+  }
+
+  /** Starts nodes whose disks are wrapped, in the order of their numbers. */
+  public static ThreeNodes withDisks(Path directory, List<BlockingDisk> disks) {
+    return new ThreeNodes(
+        directory,
+        number -> Stream.empty(),
+        (number, config) -> TestNode.start(config, disks.get(number)::wrap));
+  }
+
+  private ThreeNodes(
+      Path directory,
+      IntFunction<Stream<String>> furtherFlags,
+      BiFunction<Integer, ServerConfig, RegistryServer> start) {
     var ports = FreePorts.choose(3);
     IntStream.range(0, 3)
         .mapToObj(number ->
             CompletableFuture.supplyAsync(
                 () ->
-                    start(
-                        directory.resolve("n" + number),
-                        clocks.apply(number),
-                        Stream.concat(
-                            Stream.of(TestNode.member(ports, number)), furtherFlags.apply(number))),
+                    start.apply(
+                        number,
+                        config(
+                            directory.resolve("n" + number),
+                            Stream.concat(
+                                Stream.of(TestNode.member(ports, number)),
+                                furtherFlags.apply(number)))),
                 task -> Thread.ofPlatform().start(task)))
         .toList()
         .forEach(starting -> servers.add(starting.join()));
@@ -75,10 +94,10 @@ public final class ThreeNodes implements AutoCloseable {
     servers.forEach(RegistryServer::close);
   }
 
-  private static RegistryServer start(Path directory, Clock clock, Stream<String> furtherFlags) {
+  private static ServerConfig config(Path directory, Stream<String> furtherFlags) {
     // Pauses of a busy machine must be shorter than the election timeout.
     String[] flags =
         Stream.concat(Stream.of("--election-timeout=1200ms"), furtherFlags).toArray(String[]::new);
-    return TestNode.start(TestNode.config(directory, flags), clock);
+    return TestNode.config(directory, flags);
   }
 }

@@ -2,26 +2,40 @@ package dev.rollcall.server.gateway.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.server.BlockingDisk;
 import dev.rollcall.server.HttpNode;
+import dev.rollcall.server.Scrape;
 import dev.rollcall.server.ThreeNodes;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConsulThreeNodesTest {
-  /** The follower gets the leader's response before it has applied the session itself. */
   @Test
-  void followerRenewsASessionThatWasJustCreated(@TempDir Path directory) {
-    try (var servers = new ThreeNodes(directory);
-        var leader = new HttpNode(servers.get(servers.leader()).httpAddress());
-        var follower = new HttpNode(servers.get((servers.leader() + 1) % 3).httpAddress())) {
-      for (int i = 0; i < 40; i++) {
-        HttpNode creator = i % 2 == 0 ? leader : follower;
-        String session = creator.json("PUT", "/v1/session/create", "").get("ID").getAsString();
+  void followerRenewsASessionThatItHasNotAppliedYet(@TempDir Path directory) {
+    var disks = List.of(new BlockingDisk(), new BlockingDisk(), new BlockingDisk());
+    try (var servers = ThreeNodes.withDisks(directory, disks)) {
+      int number = (servers.leader() + 1) % 3;
+      var behind = servers.get(number);
+      try (var leader = new HttpNode(servers.get(servers.leader()).httpAddress());
+          var follower = new HttpNode(behind.httpAddress())) {
+        disks.get(number).block();
+        String session = leader.json("PUT", "/v1/session/create", "").get("ID").getAsString();
+        var renewal =
+            CompletableFuture.supplyAsync(
+                () -> follower.send("PUT", "/v1/session/renew/" + session, ""));
+        // After the leader has renewed the lease, the follower either responds or waits for a read.
+        Scrape.await(behind, "rollcall_forwarded_total", 1);
+        while (!renewal.isDone() && Scrape.value(behind, "rollcall_requests_open") == 0) {
+          Thread.onSpinWait();
+        }
+        disks.get(number).release();
 
-        assertThat(follower.send("PUT", "/v1/session/renew/" + session, "").body())
-            .startsWith("[")
-            .contains(session);
+        assertThat(renewal.join().body()).startsWith("[").contains(session);
+      } finally {
+        disks.get(number).release();
       }
     }
   }
