@@ -1,5 +1,5 @@
-# Creates and uses the JVM's cache of loaded classes and compiled methods from a training run (JEP 483, 514 and 515,
-# Java 25 or newer). With it, programs start sooner, and a node is fast from its first request (docs/adr/0014).
+# Creates and uses the JVM's cache of a training run: the loaded classes, and which methods were compiled (JEP 483, 514
+# and 515, Java 25 or newer). With it, programs start sooner, and new nodes serve faster (docs/adr/0014).
 # Sourced by registryd and registryctl after they have set JAVA, MAJOR, JAR and OPTIONS.
 
 # The cache is stored in the directory of the jars. The JVM ignores it when the path of Java has changed.
