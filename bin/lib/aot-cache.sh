@@ -132,8 +132,9 @@ rollcall_aot_ctl() {
 
 # Runs at exit, also after Ctrl-C, which does not reach the nodes.
 rollcall_aot_clean() {
-  [ ${#AOT_NODES[@]} -eq 0 ] || kill -9 "${AOT_NODES[@]}" 2>/dev/null || true
-  wait 2>/dev/null || true # suppresses bash's 'Killed' messages
+  exec 2> /dev/null # suppresses bash's 'Killed' messages, which may come before the wait
+  [ ${#AOT_NODES[@]} -eq 0 ] || kill -9 "${AOT_NODES[@]}" || true
+  wait || true
   rm -rf "$AOT_OWN"
 }
 
