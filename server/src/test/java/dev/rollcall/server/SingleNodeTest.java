@@ -116,7 +116,7 @@ class SingleNodeTest extends OnOneNode {
     watch.send(Watches.create(1, "silent"));
     Watches.next(watch);
     Watches.next(watch);
-    var delta = Watches.next(watch).getDeltas().getDeltas(0);
+    var delta = Watches.nextDelta(watch);
 
     assertThat(delta.getRemoves(0).getInstanceId()).isEqualTo("i-1");
     assertThat(System.nanoTime() - lastRenewal).isBetween(900_000_000L, 3_000_000_000L);

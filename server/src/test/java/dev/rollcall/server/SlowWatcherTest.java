@@ -59,7 +59,7 @@ class SlowWatcherTest {
         client.registration().register(registerAll(round));
       }
       client.register("quick", "i-1", 60_000);
-      assertThat(Watches.next(quick).getDeltas().getDeltas(0).getUpserts(0).getInstanceId())
+      assertThat(Watches.nextDelta(quick).getUpserts(0).getInstanceId())
           .isEqualTo("i-1");
       // The node has sent only the messages that were read and those in the connection's buffers.
       assertThat(Scrape.value(server, "rollcall_watch_messages_total")).isLessThan(12);
@@ -73,7 +73,11 @@ class SlowWatcherTest {
         slow.request(1);
         WatchResponse response = slow.next();
         switch (response.getResponseCase()) {
-          case DELTAS -> revision = apply(state, response.getDeltas().getDeltas(0), revision);
+          case DELTAS -> {
+            for (WatchDelta delta : response.getDeltas().getDeltasList()) {
+              revision = apply(state, delta, revision);
+            }
+          }
           case SNAPSHOT -> {
             hasReset |= response.getSnapshot().getReset();
             revision = apply(state, response.getSnapshot(), revision);

@@ -38,12 +38,12 @@ class WatchScopesTest extends OnOneNode {
 
     setWeight("fits", "i-2", 2);
     setWeight("fits", "i-1", 2);
-    WatchDelta removal = Watches.next(watch).getDeltas().getDeltas(0);
+    WatchDelta removal = Watches.nextDelta(watch);
     assertThat(removal.getPreviousRevision()).isGreaterThan(first);
     assertThat(removal.getRemoves(0).getInstanceId()).isEqualTo("i-1");
     assertThat(removal.getRemoves(0).getCause()).isEqualTo(RemoveCause.REMOVE_CAUSE_FILTERED);
     setWeight("fits", "i-2", 3);
-    WatchDelta addition = Watches.next(watch).getDeltas().getDeltas(0);
+    WatchDelta addition = Watches.nextDelta(watch);
     assertThat(addition.getPreviousRevision()).isEqualTo(removal.getRevision());
     assertThat(addition.getUpserts(0).getInstanceId()).isEqualTo("i-2");
     watch.end();
@@ -61,7 +61,7 @@ class WatchScopesTest extends OnOneNode {
     client.register("one", "i-3", 60_000);
     long second = client.register("one", "i-2", 60_000).getHeader().getRevision();
 
-    WatchDelta delta = Watches.next(watch).getDeltas().getDeltas(0);
+    WatchDelta delta = Watches.nextDelta(watch);
     assertThat(delta.getRevision()).isEqualTo(second);
     assertThat(delta.getUpserts(0).getInstanceId()).isEqualTo("i-2");
     watch.end();
@@ -97,7 +97,7 @@ class WatchScopesTest extends OnOneNode {
                     .build())
             .getHeader()
             .getRevision();
-    var deltas = Watches.next(watch).getDeltas().getDeltasList();
+    var deltas = Watches.nextDeltas(watch, 2);
     assertThat(deltas).extracting(WatchDelta::getService).containsExactly("wide-b", "wide-c");
     assertThat(deltas).extracting(WatchDelta::getMore).containsExactly(true, false);
     assertThat(deltas).extracting(WatchDelta::getRevision).containsOnly(revision);
@@ -118,10 +118,9 @@ class WatchScopesTest extends OnOneNode {
     client.register("name-b", "i-2", 60_000);
     deregister("name-a", "i-1");
 
-    assertThat(Watches.next(watch).getDeltas().getDeltas(0).getNamesAddedList())
-        .containsExactly("name-B");
-    assertThat(Watches.next(watch).getDeltas().getDeltas(0).getNamesRemovedList())
-        .containsExactly("name-a");
+    var deltas = Watches.nextDeltas(watch, 2);
+    assertThat(deltas.getFirst().getNamesAddedList()).containsExactly("name-B");
+    assertThat(deltas.getLast().getNamesRemovedList()).containsExactly("name-a");
     watch.end();
   }
 
@@ -144,12 +143,12 @@ class WatchScopesTest extends OnOneNode {
     assertThat(Watches.next(watch).getSnapshot().getKeysList()).isEmpty();
 
     keys().deleteKeys(DeleteKeysRequest.newBuilder().setKey("cfg/a").build());
-    WatchDelta deleted = Watches.next(watch).getDeltas().getDeltas(0);
+    WatchDelta deleted = Watches.nextDelta(watch);
     assertThat(deleted.getKeysDeleted(0).getKey()).isEqualTo("cfg/a");
     assertThat(deleted.getPreviousRevision()).isEqualTo(snapshot.getRevision());
     put("cfg/c", "2");
     for (int i = 0; i < 2; i++) {
-      assertThat(Watches.next(watch).getDeltas().getDeltas(0).getKeysPut(0).getKey())
+      assertThat(Watches.nextDelta(watch).getKeysPut(0).getKey())
           .isEqualTo("cfg/c");
     }
     watch.end();
@@ -163,7 +162,7 @@ class WatchScopesTest extends OnOneNode {
     Watches.next(watch);
     double before = Scrape.value(server, "rollcall_watch_propagation_seconds_count");
     client.register("measured", "i-1", 60_000);
-    long revision = Watches.next(watch).getDeltas().getDeltas(0).getRevision();
+    long revision = Watches.nextDelta(watch).getRevision();
     for (int i = 0; i < 2; i++) {
       // Repeating an acknowledgement adds no measurement.
       watch.send(

@@ -59,11 +59,12 @@ class WatchTest extends OnOneNode {
         .registration()
         .deregister(DeregisterRequest.newBuilder().setKey(key("linked", "i-1")).build());
 
-    WatchDelta added = Watches.next(watch).getDeltas().getDeltas(0);
+    var deltas = Watches.nextDeltas(watch, 2);
+    WatchDelta added = deltas.getFirst();
     assertThat(added.getPreviousRevision()).isEqualTo(first);
     assertThat(added.getRevision()).isEqualTo(second);
     assertThat(added.getUpserts(0).getInstanceId()).isEqualTo("i-2");
-    WatchDelta removed = Watches.next(watch).getDeltas().getDeltas(0);
+    WatchDelta removed = deltas.getLast();
     assertThat(removed.getPreviousRevision()).isEqualTo(second);
     assertThat(removed.getRemoves(0).getInstanceId()).isEqualTo("i-1");
     assertThat(removed.getRemoves(0).getCause()).isEqualTo(RemoveCause.REMOVE_CAUSE_DEREGISTERED);
