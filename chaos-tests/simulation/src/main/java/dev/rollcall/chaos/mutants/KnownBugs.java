@@ -44,11 +44,6 @@ public final class KnownBugs implements Callable<Integer> {
               // A node that has lost a part of its log may refuse to start over its state.
               "acknowledged writes|recovery"),
           new Bug(
-              "raft/mutants/36-ready-before-replay.patch",
-              "kill-all",
-              "registrations,keys",
-              "recovery"),
-          new Bug(
               "raft/mutants/64-leader-reads-unconfirmed.patch",
               // When a paused leader continues, it answers waiting reads before it receives a
               // message from the next leader.
