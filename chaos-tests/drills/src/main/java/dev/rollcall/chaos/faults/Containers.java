@@ -96,7 +96,7 @@ public final class Containers implements Callable<Integer> {
   @Option(
       names = "--image",
       defaultValue = "rollcall:latest",
-      description = "Image of the nodes, built by deploy/image; ${DEFAULT-VALUE}.")
+      description = "Image of the nodes, built by dist/deploy/image; ${DEFAULT-VALUE}.")
   private String image;
 
   @Option(
@@ -201,7 +201,7 @@ public final class Containers implements Callable<Integer> {
           .ifPresent(missing -> {
             throw new ParameterException(
                 spec.commandLine(),
-                "there is no image %s: build it with 'deploy/image' and 'deploy/chaos-image'"
+                "there is no image %s: build it with 'dist/deploy/image' and 'dist/deploy/chaos-image'"
                     .formatted(missing));
           });
     }

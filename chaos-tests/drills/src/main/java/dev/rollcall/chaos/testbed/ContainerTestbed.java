@@ -21,7 +21,7 @@ import org.testcontainers.containers.Network;
  * disk. {@link Pod} describes their structure.
  */
 public final class ContainerTestbed implements Testbed {
-  /** The image with the tools, which {@code deploy/chaos-image} builds. */
+  /** The image with the tools, which {@code dist/deploy/chaos-image} builds. */
   public static final String TOOLS = "rollcall-chaos:latest";
 
   private static final String PAUSE_APPLY =
