@@ -307,10 +307,10 @@ public final class RegistryServer implements AutoCloseable {
         List.of(
             peers.bindService(),
             ForwardingService.of(
-                node.registry,
+                new ForwardingService.Parts(
+                    node.registry::onForwarded, ports.clientLoops::timer, raft::execute),
                 node.headers.historyId(),
-                node.identity.nodeId(),
-                ports.clientLoops::timer),
+                node.identity.nodeId()),
             ForwardingService.withIdentityCheck(
                 ClusterService.forMembers(clusterParts(introduction)),
                 node.headers.historyId(),

@@ -15,6 +15,7 @@ import dev.rollcall.server.replication.ForwardResult;
 import dev.rollcall.server.replication.Renewer;
 import dev.rollcall.server.request.Caller;
 import dev.rollcall.store.codec.OutcomeCodec;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,6 +51,16 @@ final class ForwardCodec {
       }
     }
     return message.build();
+  }
+
+  static dev.rollcall.forward.v1.ForwardRequest join(
+      dev.rollcall.forward.v1.ForwardRequest first,
+      List<dev.rollcall.forward.v1.ForwardRequest> more) {
+    return first.toBuilder().addAllMore(more).build();
+  }
+
+  static ForwardResponse join(ForwardResponse first, List<ForwardResponse> more) {
+    return first.toBuilder().addAllMore(more).build();
   }
 
   /** Converts a request; empty when this version does not know its kind. */

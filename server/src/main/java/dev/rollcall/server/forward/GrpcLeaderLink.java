@@ -3,7 +3,9 @@ package dev.rollcall.server.forward;
 import com.google.protobuf.ByteString;
 import dev.rollcall.raft.core.NodeId;
 import dev.rollcall.raft.driver.Clock;
+import dev.rollcall.server.api.CallThreads;
 import dev.rollcall.server.replication.ForwardRequest;
+import dev.rollcall.server.replication.ForwardRequest.Operation;
 import dev.rollcall.server.replication.ForwardResult;
 import dev.rollcall.server.replication.ForwardResult.Reason;
 import dev.rollcall.server.replication.LeaderLink;
@@ -12,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -19,9 +22,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the leader's node over gRPC, with one channel and one stream for each current
- * or former leader. After a stream has broken, the next request opens a new one, at most every
- * {@value #PAUSE_MILLIS} ms.
+ * Sends requests to the leader's node over gRPC, with one channel for each current or former
+ * leader. Renewals and commands have a stream each, so that renewals do not wait behind commands.
+ * After a stream has broken, the next request opens a new one, at most every {@value #PAUSE_MILLIS}
+ * ms.
  */
 public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
   private static final long PAUSE_MILLIS = 50;
@@ -29,6 +33,7 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
   private final Function<NodeId, Optional<String>> addresses;
   private final ByteString historyId;
   private final Function<String, ManagedChannel> channels;
+  private final Executor afterCurrentWork;
   private final Clock clock;
   private final LongAdder sent = new LongAdder();
   // Guarded by this.
@@ -40,28 +45,42 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
    *
    * @param addresses returns the peer address of a member
    * @param channels opens a connection to a peer address; this class closes it
+   * @param callThreads commands that one of these threads sends in one turn share a message
    */
   public GrpcLeaderLink(
       Function<NodeId, Optional<String>> addresses,
       ByteString historyId,
       Function<String, ManagedChannel> channels,
+      CallThreads callThreads,
       Clock clock) {
     this.addresses = addresses;
     this.historyId = historyId;
     this.channels = channels;
+    afterCurrentWork = task -> callThreads.current().orElse(Runnable::run).execute(task);
     this.clock = clock;
   }
 
   /** A node and its address. When the address changes, the node needs a new connection. */
   private record Target(NodeId node, String address) {}
 
-  private static final class Connection {
-    final ManagedChannel channel;
+  private record Connection(ManagedChannel channel, Lane commands, Lane renewals) {
+    Lane laneOf(Operation operation) {
+      return switch (operation) {
+        case Operation.Execute execute -> commands;
+        case Operation.Renew renew -> renewals;
+      };
+    }
+  }
+
+  /** The latest stream for one kind of request. */
+  private static final class Lane {
     @Nullable LeaderStream stream;
     long openedNanos;
 
-    Connection(ManagedChannel channel) {
-      this.channel = channel;
+    void close() {
+      if (stream != null) {
+        stream.close();
+      }
     }
   }
 
@@ -72,7 +91,7 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
 
   @Override
   public void send(NodeId leader, ForwardRequest request, Consumer<ForwardResult> answer) {
-    LeaderStream stream = stream(leader);
+    LeaderStream stream = stream(leader, request.operation());
     if (stream == null) {
       answer.accept(new ForwardResult.Refused(Reason.NOT_LEADER));
       return;
@@ -90,15 +109,13 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
       connections.clear();
     }
     for (Connection connection : all) {
-      LeaderStream stream = connection.stream;
-      if (stream != null) {
-        stream.close();
-      }
-      connection.channel.shutdownNow();
+      connection.commands().close();
+      connection.renewals().close();
+      connection.channel().shutdownNow();
     }
   }
 
-  private synchronized @Nullable LeaderStream stream(NodeId leader) {
+  private synchronized @Nullable LeaderStream stream(NodeId leader, Operation operation) {
     if (closed) {
       return null;
     }
@@ -106,23 +123,24 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
     if (connection == null) {
       return null;
     }
-    LeaderStream stream = connection.stream;
+    Lane lane = connection.laneOf(operation);
+    LeaderStream stream = lane.stream;
     if (stream != null && !stream.isBroken()) {
       return stream;
     }
     long now = clock.nanoTime();
     boolean soon =
         stream != null
-            && now - connection.openedNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
+            && now - lane.openedNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
     if (soon) {
       return null;
     }
-    connection.openedNanos = now;
+    lane.openedNanos = now;
     // gRPC's own back-off between connection attempts grows to minutes; an election takes a second.
-    connection.channel.resetConnectBackoff();
+    connection.channel().resetConnectBackoff();
     LeaderStream opened =
-        LeaderStream.open(connection.channel, StreamIdentity.headers(historyId, leader));
-    connection.stream = opened;
+        LeaderStream.open(connection.channel(), StreamIdentity.headers(historyId, leader), afterCurrentWork);
+    lane.stream = opened;
     return opened;
   }
 
@@ -134,6 +152,6 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
   }
 
   private Connection connect(Target target) {
-    return new Connection(channels.apply(target.address()));
+    return new Connection(channels.apply(target.address()), new Lane(), new Lane());
   }
 }

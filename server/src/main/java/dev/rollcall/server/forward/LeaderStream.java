@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +35,10 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
   private final List<ForwardRequest> unsent = new ArrayList<>();
   private State state = State.OPENING;
 
+  /** Null until the leader has said that it reads batches. */
+  private @Nullable BatchingStream<ForwardRequest> batches;
+
+  private final Executor afterCurrentWork;
   private @Nullable SerialStream<ForwardRequest> out;
 
   private enum State {
@@ -42,10 +47,17 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
     BROKEN
   }
 
-  private LeaderStream() {}
+  private LeaderStream(Executor afterCurrentWork) {
+    this.afterCurrentWork = afterCurrentWork;
+  }
 
-  static LeaderStream open(Channel channel, Metadata headers) {
-    var stream = new LeaderStream();
+  /**
+   * Opens a stream.
+   *
+   * @param afterCurrentWork see {@link BatchingStream}
+   */
+  static LeaderStream open(Channel channel, Metadata headers, Executor afterCurrentWork) {
+    var stream = new LeaderStream(afterCurrentWork);
     ForwardingGrpc.newStub(channel)
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
         .forward(stream);
@@ -55,7 +67,9 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
   /** Sends a request, or reports that it was not sent. */
   void send(ForwardRequest request, Consumer<ForwardResult> answer) {
     boolean isOpen;
+    BatchingStream<ForwardRequest> batching;
     synchronized (this) {
+      batching = batches;
       if (state == State.BROKEN) {
         isOpen = false;
       } else {
@@ -67,10 +81,12 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
         }
       }
     }
-    if (isOpen) {
-      stream().send(request);
-    } else {
+    if (!isOpen) {
       answer.accept(new Refused(Reason.NOT_LEADER));
+    } else if (batching != null) {
+      batching.send(request);
+    } else {
+      stream().send(request);
     }
   }
 
@@ -92,9 +108,14 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
   @Override
   public void onNext(ForwardResponse response) {
     if (response.getRequestId() == 0) {
-      opened();
-      return;
+      opened(response.getReadsBatches());
+    } else {
+      deliver(response);
+      response.getMoreList().forEach(this::deliver);
     }
+  }
+
+  private void deliver(ForwardResponse response) {
     Consumer<ForwardResult> answer;
     synchronized (this) {
       answer = unanswered.remove(response.getRequestId());
@@ -115,12 +136,15 @@ final class LeaderStream implements ClientResponseObserver<ForwardRequest, Forwa
     broken();
   }
 
-  private void opened() {
+  private void opened(boolean readsBatches) {
     synchronized (this) {
       if (state != State.OPENING) {
         return;
       }
       state = State.OPEN;
+      if (readsBatches) {
+        batches = new BatchingStream<>(stream(), ForwardCodec::join, afterCurrentWork);
+      }
       unsent.forEach(stream()::offer);
       unsent.clear();
     }
