@@ -3,10 +3,11 @@ package dev.rollcall.server.gateway.eureka;
 import dev.rollcall.server.gateway.eureka.InstanceWriter.Action;
 import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.ServiceSnapshot;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,44 +30,35 @@ final class Delta {
 
   static final Delta EMPTY = new Delta(Collections.emptySortedMap());
 
-  private final SortedMap<Name, Event> events;
+  /** By the name of the app. The next delta shares the parts that do not change. */
+  private final SortedMap<String, Part> parts;
+
   private final OptionalLong oldestNanos;
 
-  private Delta(SortedMap<Name, Event> events) {
-    this.events = events;
-    oldestNanos = events.values().stream().mapToLong(Event::nanos).min();
-  }
-
-  /** Identifies an instance. */
-  private record Name(String app, String id) implements Comparable<Name> {
-    @Override
-    public int compareTo(Name other) {
-      int byApp = app.compareTo(other.app);
-      return byApp != 0 ? byApp : id.compareTo(other.id);
-    }
+  private Delta(SortedMap<String, Part> parts) {
+    this.parts = parts;
+    oldestNanos = parts.values().stream().mapToLong(Part::oldestNanos).min();
   }
 
   /** The last change of an instance. Several deltas contain it, so its encoded bytes are cached. */
   private record Event(EncodedInstance instance, long nanos) {}
 
-  /** The changed instances of an app. */
-  record Part(String app, List<Piece> instances) implements Piece {
-    @Override
-    public void writeTo(ListWriter out) {
-      WireEncoder.app(out, app, instances.iterator());
+  /**
+   * The changes of an app.
+   *
+   * @param events by the id of the instance; not empty
+   * @param piece the app with the instances of the events
+   */
+  private record Part(SortedMap<String, Event> events, long oldestNanos, Piece piece) {
+    static Part of(SortedMap<String, Event> events, Piece piece) {
+      long oldestNanos = events.values().stream().mapToLong(Event::nanos).min().orElseThrow();
+      return new Part(events, oldestNanos, piece);
     }
   }
 
-  /** Returns the changed instances by app. */
-  List<Part> parts() {
-    var parts = new ArrayList<Part>();
-    events.forEach((name, event) -> {
-      if (parts.isEmpty() || !parts.getLast().app().equals(name.app())) {
-        parts.add(new Part(name.app(), new ArrayList<>()));
-      }
-      parts.getLast().instances().add(event.instance());
-    });
-    return parts;
+  /** Returns a piece for each app, with its changed instances. */
+  List<Piece> apps() {
+    return parts.values().stream().map(Part::piece).toList();
   }
 
   /** Returns whether the delta contains changes that have expired. */
@@ -84,21 +76,31 @@ final class Delta {
   static final class Next {
     private final long nowNanos;
     private final WireEncoder encoder;
-    private final TreeMap<Name, Event> events = new TreeMap<>();
+    private final TreeMap<String, Part> parts;
+
+    /** All events of the apps whose parts are being replaced. */
+    private final Map<String, SortedMap<String, Event>> changed = new HashMap<>();
 
     private Next(Delta before, long nowNanos, WireEncoder encoder) {
       this.nowNanos = nowNanos;
       this.encoder = encoder;
-      before.events.forEach((name, event) -> {
-        if (nowNanos - event.nanos() <= WINDOW_NANOS) {
-          events.put(name, event);
+      parts = new TreeMap<>(before.parts);
+      before.parts.forEach((app, part) -> {
+        if (isExpired(part.oldestNanos())) {
+          eventsOf(app).values().removeIf(event -> isExpired(event.nanos()));
         }
       });
     }
 
     /** Adds all instances of an app that is new, at least to some clients. */
-    void added(String app, Collection<RegisteredInstance> instances) {
-      instances.forEach(instance -> put(app, instance, Action.ADDED));
+    void added(AppView app) {
+      app.snapshot().instances().forEach(instance -> put(app.name(), instance, Action.ADDED));
+      var events = eventsOf(app.name());
+      if (events.size() == app.snapshot().size()) {
+        // The list of all apps has the same bytes. After a start this is true of nearly all apps.
+        parts.put(app.name(), Part.of(events, app));
+        changed.remove(app.name());
+      }
     }
 
     /**
@@ -127,12 +129,33 @@ final class Delta {
     }
 
     Delta make() {
-      return events.isEmpty() ? EMPTY : new Delta(Collections.unmodifiableSortedMap(events));
+      changed.forEach((app, events) -> {
+        if (events.isEmpty()) {
+          parts.remove(app);
+        } else {
+          List<Piece> instances = events.values().stream().<Piece>map(Event::instance).toList();
+          parts.put(app, Part.of(events, Piece.ofApp(app, instances)));
+        }
+      });
+      return new Delta(parts);
+    }
+
+    private boolean isExpired(long nanos) {
+      return nowNanos - nanos > WINDOW_NANOS;
     }
 
     private void put(String app, RegisteredInstance instance, Action action) {
       var encoded = new EncodedInstance(encoder, instance, action);
-      events.put(new Name(app, instance.id()), new Event(encoded, nowNanos));
+      eventsOf(app).put(instance.id(), new Event(encoded, nowNanos));
+    }
+
+    private SortedMap<String, Event> eventsOf(String app) {
+      return changed.computeIfAbsent(
+          app,
+          first -> {
+            Part part = parts.get(app);
+            return part == null ? new TreeMap<>() : new TreeMap<>(part.events());
+          });
     }
   }
 }

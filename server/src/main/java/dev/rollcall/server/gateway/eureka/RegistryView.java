@@ -34,7 +34,7 @@ final class RegistryView {
     // Netflix' server increments this number for each delta, and the Python client ignores a delta
     // whose number it already has.
     all = lists.of(out -> WireEncoder.apps(out, 1, hash, pieces(apps.values())));
-    changes = lists.of(out -> WireEncoder.apps(out, revision, hash, pieces(delta.parts())));
+    changes = lists.of(out -> WireEncoder.apps(out, revision, hash, pieces(delta.apps())));
   }
 
   private static Iterator<Piece> pieces(Collection<? extends Piece> pieces) {
@@ -81,7 +81,7 @@ final class RegistryView {
 
   /** Returns the apps with those of their instances that have this VIP address. */
   Piece vip(String address, boolean isSecure, WireEncoder encoder) {
-    var matching = new ArrayList<Delta.Part>();
+    var matching = new ArrayList<Piece>();
     var counts = new ArrayList<StatusCounts>();
     for (var app : apps.values()) {
       List<RegisteredInstance> instances =
@@ -89,7 +89,7 @@ final class RegistryView {
               .filter(instance -> hasVip(instance, address, isSecure))
               .toList();
       if (!instances.isEmpty()) {
-        matching.add(new Delta.Part(app.name(), encoder.pieces(instances)));
+        matching.add(Piece.ofApp(app.name(), encoder.pieces(instances)));
         counts.add(StatusCounts.of(instances));
       }
     }

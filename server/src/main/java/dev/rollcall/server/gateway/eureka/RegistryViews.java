@@ -135,7 +135,7 @@ final class RegistryViews {
       var apps = apps(new TreeMap<>());
       var delta = Delta.EMPTY.next(nowNanos, encoder);
       removedSince(0, apps).forEach(gone -> delta.deleted(app(gone), List.of(gone)));
-      apps.values().forEach(app -> delta.added(app.name(), app.snapshot().instances()));
+      apps.values().forEach(delta::added);
       return new VersionedView(revision, new RegistryView(apps, delta.make(), revision, lists));
     }
     var old = before.view().apps();
@@ -153,7 +153,7 @@ final class RegistryViews {
       isSame = false;
       var app = each.getValue();
       if (earlier == null) {
-        delta.added(app.name(), app.snapshot().instances());
+        delta.added(app);
       } else {
         delta.changed(app.name(), earlier.snapshot(), app.snapshot());
       }

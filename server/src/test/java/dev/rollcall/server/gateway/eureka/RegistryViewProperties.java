@@ -91,21 +91,44 @@ class RegistryViewProperties {
           var simulation = new Simulation(random);
           simulation.apply(simulation.register("orders", "i-1", Status.UP));
           var node = simulation.node();
-          assertThat(node.current().delta().parts())
+          assertThat(changed(node.current()))
               .as("the first delta contains all instances")
               .hasSize(1);
           simulation.advance(180);
           simulation.apply(simulation.register("billing", "b-1", Status.UP));
-          assertThat(node.current().delta().parts()).hasSize(2);
+          assertThat(changed(node.current())).hasSize(2);
           simulation.advance(11);
-          assertThat(node.current().delta().parts())
+          assertThat(changed(node.current()))
               .as("old changes are removed even without a new change")
-              .singleElement()
-              .satisfies(part -> assertThat(part.app()).isEqualTo("BILLING"));
+              .containsExactly("b-1");
           simulation.advance(191);
-          assertThat(node.current().delta().parts()).isEmpty();
+          assertThat(node.current().delta().apps()).isEmpty();
           assertThat(node.current().hash()).isEqualTo("UP_2_");
         });
+  }
+
+  @Test
+  void deltaReusesThePiecesOfUnchangedApps() {
+    Seeds.one(
+        1,
+        random -> {
+          var simulation = new Simulation(random);
+          simulation.apply(simulation.register("orders", "i-1", Status.UP));
+          var node = simulation.node();
+          AppView orders = node.current().apps().get("orders");
+          simulation.advance(1);
+          simulation.apply(simulation.register("billing", "b-1", Status.UP));
+
+          assertThat(node.current().delta().apps()).hasSize(2).last().isSameAs(orders);
+        });
+  }
+
+  /** Returns the ids of the instances in a view's delta. */
+  private static List<String> changed(RegistryView view) {
+    var ids = new ArrayList<String>();
+    Client.each(
+        view.changes(), (name, instance) -> ids.add(instance.get("instanceId").getAsString()));
+    return ids;
   }
 
   @Test
@@ -134,7 +157,7 @@ class RegistryViewProperties {
           // The time of the encoding itself counts towards the pause.
           assertThat(node.pauseNanos()).isEqualTo((4 - 1) * 20 * instanceNanos);
           view.changes().answer(WireFormat.XML, false);
-          view.all().answer(WireFormat.XML, false);
+          view.all().answer(WireFormat.JSON_COMPACT, false);
           assertThat(node.pauseNanos())
               .as("the pause is limited to a second")
               .isEqualTo(TimeUnit.SECONDS.toNanos(1) - 60 * instanceNanos);
