@@ -99,6 +99,8 @@ public final class HttpServer implements AutoCloseable {
     var configuration = new HttpConfiguration();
     configuration.setSendServerVersion(false);
     configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
+    // By default each connection caches the headers that it has parsed, in 100 KB of heap.
+    configuration.setHeaderCacheSize(0);
     configuration.setUriCompliance(UNDECODED);
     var connector = new ServerConnector(server, 1, 1, TlsConnections.factories(configuration, tls));
     connector.setHost(bind.host());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.server.config.HostPort;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +57,39 @@ class HttpServerLimitsTest {
         .doesNotContain("<html");
     assertThat(RawHttp.exchange(server.port(), "GET /" + "a".repeat(9_000) + END))
         .startsWith("HTTP/1.1 414 ");
+  }
+
+  @Test
+  void idleConnectionTakesLittleHeap() throws IOException {
+    int count = 500;
+    var connections = new ArrayList<RawHttp>();
+    try (var large = HttpServer.start(ANY_PORT, Optional.empty(), () -> "", List::of, count)) {
+      long before = usedHeapBytes();
+      for (int i = 0; i < count; i++) {
+        var connection = new RawHttp(large.port());
+        connections.add(connection);
+        for (int request = 0; request < 2; request++) {
+          connection.send("GET /livez HTTP/1.1\r\nHost: node-1:7402\r\n\r\n");
+          assertThat(connection.line()).isEqualTo("HTTP/1.1 200 OK");
+          String header;
+          do {
+            header = connection.line();
+          } while (!header.isEmpty());
+          assertThat(connection.line()).isEqualTo("ok");
+        }
+      }
+
+      assertThat((usedHeapBytes() - before) / count).isLessThan(40 << 10);
+    } finally {
+      for (RawHttp connection : connections) {
+        connection.close();
+      }
+    }
+  }
+
+  private static long usedHeapBytes() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
   @Test
