@@ -25,14 +25,20 @@ import java.util.stream.Stream;
 
 /**
  * Renews leases. The leader confirms its leadership by a read round that begins after the request
- * arrived, and then moves the deadlines ({@link LeaseExpirer}); many requests share a round. Other
- * nodes combine the requests that arrive between two ticks into one request to the leader, and
- * split its response. Renewals may be repeated safely. Thread-safe; a lock is held briefly, but not
- * while calling out.
+ * arrived, and then moves the deadlines ({@link LeaseExpirer}). Other nodes forward their requests
+ * to the leader, and split its response. A round or a forwarded request costs far more than a
+ * renewal, so each node collects requests until the next tick. Renewals may be repeated safely.
+ * Thread-safe; a lock is held briefly, but not while calling out.
  */
 final class KeepAlives {
   /** The maximum number of leases in one forwarded request. */
   static final int FORWARDED_LEASES_MAX = 10_000;
+
+  /** For this many leases a leader starts a round at once. */
+  static final int ROUND_LEASES_MIN = 64;
+
+  /** The rounds between two ticks that a leader starts at once, so that rare renewals are fast. */
+  static final int IMMEDIATE_ROUNDS_MAX = 2;
 
   private static final Failed<List<Long>> UNCONFIRMED =
       new Failed<>(NO_QUORUM, "no leader with a quorum confirmed the leases within the deadline");
@@ -50,6 +56,8 @@ final class KeepAlives {
   private List<Request> collected = new ArrayList<>();
   // Guarded by this.
   private int collectedLeases;
+  // Guarded by this.
+  private int roundsSinceTick;
 
   /**
    * @param signal signalled when a request waits for the next tick
@@ -109,8 +117,11 @@ final class KeepAlives {
     return !collected.isEmpty();
   }
 
-  /** Sends the waiting requests to the leader. */
+  /** Confirms or forwards the waiting requests; called at each tick. */
   void flush() {
+    synchronized (this) {
+      roundsSinceTick = 0;
+    }
     send(takeCollected());
   }
 
@@ -130,11 +141,25 @@ final class KeepAlives {
     if (batch.isEmpty()) {
       return;
     }
-    if (status.role() == Role.LEADER) {
-      confirm(batch, this::retry);
-    } else {
-      batch.forEach(status.leader().isPresent() ? this::collect : this::retry);
+    if (status.leader().isEmpty()) {
+      batch.forEach(this::retry);
+      return;
     }
+    batch.forEach(this::collect);
+    List<Request> due = status.role() == Role.LEADER ? takeIfRoundIsDue() : List.of();
+    if (due.isEmpty()) {
+      signal.send();
+    }
+    send(due);
+  }
+
+  /** Returns the collected requests if they need not wait for the tick, and otherwise none. */
+  private synchronized List<Request> takeIfRoundIsDue() {
+    if (roundsSinceTick < IMMEDIATE_ROUNDS_MAX) {
+      roundsSinceTick++;
+      return takeCollected();
+    }
+    return collectedLeases >= ROUND_LEASES_MIN ? takeCollected() : List.of();
   }
 
   private void retry(Request request) {
@@ -179,7 +204,6 @@ final class KeepAlives {
       collected.add(request);
       collectedLeases += leases;
     }
-    signal.send();
     send(full);
   }
 
@@ -196,10 +220,12 @@ final class KeepAlives {
       return;
     }
     RaftStatus status = node.status();
-    if (status.role() != Role.LEADER && status.leader().isPresent()) {
+    if (status.role() == Role.LEADER) {
+      confirm(batch, this::retry);
+    } else if (status.leader().isPresent()) {
       forward(batch, status.leader().get());
     } else {
-      attempt(batch);
+      batch.forEach(this::retry);
     }
   }
 

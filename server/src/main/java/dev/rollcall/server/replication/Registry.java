@@ -321,8 +321,8 @@ public final class Registry implements AutoCloseable {
   }
 
   /**
-   * Processes deadlines, repeats requests that wait for a leader, and sends collected renewals to
-   * it.
+   * Processes deadlines, repeats requests that wait for a leader, and confirms or forwards
+   * collected renewals.
    */
   public void tick() {
     timers.runDue(clock.nanoTime());

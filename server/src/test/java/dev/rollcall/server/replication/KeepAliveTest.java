@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeepAliveTest {
@@ -105,6 +106,48 @@ class KeepAliveTest {
     for (int i = 0; i < 100; i++) {
       assertThat(all.get(i).value())
           .isEqualTo(i % 2 == 0 ? List.of(TTL_MILLIS, 0L) : List.of(TTL_MILLIS));
+    }
+  }
+
+  @Test
+  void leaderStartsFewRoundsForSingleRenewalsBetweenTicks() {
+    ManualNode leader = aloneAfterATick();
+    var all = Stream.generate(() -> renewWithoutTick(leader, 1)).limit(10).toList();
+
+    assertThat(all).filteredOn(RecordedResult::isDone).hasSize(KeepAlives.IMMEDIATE_ROUNDS_MAX);
+    leader.tick();
+    runWithoutTick(leader);
+    assertThat(all).allMatch(RecordedResult::isDone);
+    assertThat(renewWithoutTick(leader, 1).isDone()).isTrue();
+  }
+
+  @Test
+  void leaderStartsARoundForManyLeasesAtOnce() {
+    ManualNode leader = aloneAfterATick();
+    for (int i = 0; i < 10; i++) {
+      assertThat(renewWithoutTick(leader, KeepAlives.ROUND_LEASES_MIN).isDone()).isTrue();
+    }
+  }
+
+  /** Returns the only member of a cluster, whose rounds need no messages. */
+  private static ManualNode aloneAfterATick() {
+    var alone = new ManualCluster(1, 3);
+    ManualNode leader = alone.elect();
+    lease(alone, leader, "i-1");
+    leader.tick();
+    return leader;
+  }
+
+  private static RecordedResult<List<Long>> renewWithoutTick(ManualNode node, int leases) {
+    var result = renew(node, LongStream.range(0, leases).boxed().toArray(Long[]::new));
+    runWithoutTick(node);
+    return result;
+  }
+
+  private static void runWithoutTick(ManualNode node) {
+    boolean hasWorked = true;
+    while (hasWorked) {
+      hasWorked = node.runOnce();
     }
   }
 
