@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -27,8 +25,6 @@ final class Fleet {
   private volatile Tally tally = new Tally();
 
   private Fleet(IntStream numbers, List<Integer> grpcPorts, List<Integer> httpPorts) {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    var addresses = grpcPorts.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
     clients =
         numbers
             .mapToObj(Identity::new)
@@ -36,7 +32,7 @@ final class Fleet {
                 new Client(
                     identity,
                     switch (identity.protocol()) {
-                      case GRPC -> new GrpcConnection(identity, addresses);
+                      case GRPC -> new GrpcConnection(identity, grpcPorts);
                       case EUREKA ->
                           new EurekaConnection(identity, new HttpTransport(identity, httpPorts));
                       case CONSUL ->

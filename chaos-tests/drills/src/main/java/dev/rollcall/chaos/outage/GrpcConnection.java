@@ -1,31 +1,21 @@
 package dev.rollcall.chaos.outage;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.rpc.RetryInfo;
+import com.google.protobuf.MessageLite;
 import dev.rollcall.v1.DiscoveryGrpc;
 import dev.rollcall.v1.Endpoint;
 import dev.rollcall.v1.Instance;
 import dev.rollcall.v1.KeepAliveRequest;
 import dev.rollcall.v1.KeepAliveResponse;
 import dev.rollcall.v1.RegisterRequest;
+import dev.rollcall.v1.RegisterResponse;
 import dev.rollcall.v1.RegistrationGrpc;
 import dev.rollcall.v1.ResolveRequest;
-import io.grpc.ManagedChannel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.netty.InternalNettyChannelBuilder;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.protobuf.StatusProto;
-import io.grpc.stub.StreamObserver;
-import java.net.InetSocketAddress;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A client of {@code rollcall.v1}, with a stream of keepalives. */
@@ -34,18 +24,20 @@ final class GrpcConnection implements Connection {
   private static final long TIMEOUT_SECONDS = 30;
 
   private final Identity identity;
-  private final List<InetSocketAddress> nodes;
-  private final AtomicInteger node;
-  private final AtomicReference<ManagedChannel> channel;
+  private final List<Integer> ports;
+  private final ReentrantLock lock = new ReentrantLock();
+  private int node; // guarded by lock
+  private @Nullable GrpcSocket socket; // guarded by lock
   private volatile long leaseId;
   private long incarnation;
   private @Nullable KeepAlives keepAlives;
 
-  GrpcConnection(Identity identity, List<InetSocketAddress> nodes) {
+  private record KeepAlives(GrpcSocket socket, GrpcSocket.Call call) {}
+
+  GrpcConnection(Identity identity, List<Integer> ports) {
     this.identity = identity;
-    this.nodes = nodes;
-    node = new AtomicInteger(identity.number());
-    channel = new AtomicReference<>(channelToNextNode());
+    this.ports = ports;
+    node = identity.number();
   }
 
   @Override
@@ -71,110 +63,87 @@ final class GrpcConnection implements Connection {
     } else {
       request.setLeaseId(leaseId);
     }
-    try {
-      leaseId =
-          RegistrationGrpc.newBlockingStub(channel())
-              .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-              .register(request.build())
-              .getLeaseId();
-      return Reply.SERVED;
-    } catch (StatusRuntimeException e) {
-      return reply(e);
-    }
+    return call(
+        RegistrationGrpc.getRegisterMethod(),
+        request.build(),
+        message -> {
+          leaseId = RegisterResponse.parseFrom(message).getLeaseId();
+          return Reply.SERVED;
+        });
   }
 
   @Override
   public Reply renew() {
-    ManagedChannel current = channel();
-    if (keepAlives == null || keepAlives.isEnded || !keepAlives.channel.equals(current)) {
-      keepAlives = new KeepAlives(current);
-    }
-    return keepAlives.renew(leaseId);
-  }
-
-  @Override
-  public Reply lookUp() {
+    var request = KeepAliveRequest.newBuilder().addLeaseIds(leaseId).build();
     try {
-      var unused =
-          DiscoveryGrpc.newBlockingStub(channel())
-              .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-              .resolve(ResolveRequest.newBuilder().setService(identity.service()).build());
-      return Reply.SERVED;
-    } catch (StatusRuntimeException e) {
-      return reply(e);
-    }
-  }
-
-  @Override
-  public void moveToNextNode() {
-    Objects.requireNonNull(channel.getAndSet(channelToNextNode())).shutdownNow();
-  }
-
-  private ManagedChannel channel() {
-    return Objects.requireNonNull(channel.get());
-  }
-
-  private ManagedChannel channelToNextNode() {
-    var builder = NettyChannelBuilder.forAddress(nodes.get(node.incrementAndGet() % nodes.size()));
-    // Otherwise each channel searches the class path for OpenCensus.
-    InternalNettyChannelBuilder.setStatsEnabled(builder, false);
-    InternalNettyChannelBuilder.setTracingEnabled(builder, false);
-    return builder.usePlaintext().directExecutor().disableRetry().build();
-  }
-
-  private static Reply reply(Throwable failure) {
-    var details = StatusProto.fromThrowable(failure);
-    if (details == null || details.getCode() != Status.Code.RESOURCE_EXHAUSTED.value()) {
-      return new Reply.Failed(String.valueOf(failure.getMessage()));
-    }
-    try {
-      for (Any detail : details.getDetailsList()) {
-        if (detail.is(RetryInfo.class)) {
-          var delay = detail.unpack(RetryInfo.class).getRetryDelay();
-          return new Reply.Refused(Duration.ofSeconds(delay.getSeconds(), delay.getNanos()));
-        }
+      GrpcSocket current = socket();
+      KeepAlives stream = keepAlives;
+      if (stream != null && stream.socket().equals(current)) {
+        current.send(stream.call(), request);
+      } else {
+        var method = RegistrationGrpc.getKeepAliveMethod();
+        stream = new KeepAlives(current, current.call(method, request, TIMEOUT_SECONDS));
       }
-      return new Reply.Refused(Duration.ZERO);
-    } catch (InvalidProtocolBufferException e) {
+      Reply reply =
+          stream
+              .call()
+              .responses()
+              .next(
+                  TIMEOUT_SECONDS,
+                  message ->
+                      KeepAliveResponse.parseFrom(message).getRenewals(0).getAlive()
+                          ? Reply.SERVED
+                          : Reply.LEASE_GONE);
+      keepAlives = reply instanceof Reply.Served ? stream : null;
+      return reply;
+    } catch (IOException e) {
       return new Reply.Failed(e.toString());
     }
   }
 
-  /** A stream with one open renewal at a time. */
-  private static final class KeepAlives implements StreamObserver<KeepAliveResponse> {
-    private final ManagedChannel channel;
-    private final StreamObserver<KeepAliveRequest> requests;
-    private volatile CompletableFuture<Reply> next = new CompletableFuture<>();
-    private volatile boolean isEnded;
+  @Override
+  public Reply lookUp() {
+    var request = ResolveRequest.newBuilder().setService(identity.service()).build();
+    return call(DiscoveryGrpc.getResolveMethod(), request, message -> Reply.SERVED);
+  }
 
-    KeepAlives(ManagedChannel channel) {
-      this.channel = channel;
-      requests = RegistrationGrpc.newStub(channel).keepAlive(this);
+  @Override
+  public void moveToNextNode() {
+    lock.lock();
+    try {
+      node++;
+      if (socket != null) {
+        socket.close();
+        socket = null;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      lock.unlock();
     }
+  }
 
-    Reply renew(long leaseId) {
-      requests.onNext(KeepAliveRequest.newBuilder().addLeaseIds(leaseId).build());
-      Reply reply =
-          next.completeOnTimeout(new Reply.Failed("no response"), TIMEOUT_SECONDS, TimeUnit.SECONDS)
-              .join();
-      next = new CompletableFuture<>();
-      return reply;
+  private Reply call(
+      MethodDescriptor<?, ?> method, MessageLite request, GrpcResponses.Reader reader) {
+    try {
+      return socket()
+          .call(method, request, TIMEOUT_SECONDS)
+          .responses()
+          .next(TIMEOUT_SECONDS, reader);
+    } catch (IOException e) {
+      return new Reply.Failed(e.toString());
     }
+  }
 
-    @Override
-    public void onNext(KeepAliveResponse response) {
-      next.complete(response.getRenewals(0).getAlive() ? Reply.SERVED : Reply.LEASE_GONE);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      isEnded = true;
-      next.complete(reply(failure));
-    }
-
-    @Override
-    public void onCompleted() {
-      onError(Status.UNAVAILABLE.asRuntimeException());
+  private GrpcSocket socket() throws IOException {
+    lock.lock();
+    try {
+      if (socket == null) {
+        socket = GrpcSocket.connect(ports.get(node % ports.size()));
+      }
+      return socket;
+    } finally {
+      lock.unlock();
     }
   }
 }
