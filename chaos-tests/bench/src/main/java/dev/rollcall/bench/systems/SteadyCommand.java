@@ -45,6 +45,10 @@ public final class SteadyCommand implements Callable<Integer> {
   private static final int IN_FLIGHT = 16;
   private static final int PROBES_PER_SECOND = 200;
   private static final int PROBE_SECONDS = 10;
+
+  /** G1 checks once a minute whether it has been idle for a minute, and then returns memory. */
+  private static final int IDLE_SECONDS = 125;
+
   private static final double MEBIBYTE = 1 << 20;
 
   @Option(
@@ -136,9 +140,12 @@ public final class SteadyCommand implements Callable<Integer> {
       figures.put("lookup of 100 instances, p99, ms", lookups[1]);
       figures.put("registration and removal, p50, ms", writes[0]);
       figures.put("registration and removal, p99, ms", writes[1]);
-      TimeUnit.SECONDS.sleep(Scale.FULL.calmSeconds());
+      TimeUnit.SECONDS.sleep(IDLE_SECONDS);
       figures.put("instances", largest(node -> node.metric("rollcall_registry_instances")));
       figures.put("resident memory when idle, MiB", residentMebibytes());
+      figures.put(
+          "heap and code in use, MiB",
+          largest(node -> node.metric("jvm_memory_used_bytes") / MEBIBYTE));
       figures.put("data directory, MiB", diskMebibytes());
       figures.put("open files", largest(node -> node.metric("process_files_open_files")));
       figures.put("threads", largest(node -> node.metric("jvm_threads_live_threads")));
