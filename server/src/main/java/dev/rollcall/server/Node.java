@@ -139,7 +139,11 @@ final class Node implements AutoCloseable {
     GrpcLeaderLink link =
         closers.add(
             new GrpcLeaderLink(
-                transport::address, historyId, parts.ports().clientLoops::peerChannel, parts.ports().clientLoops, clock));
+                transport::address,
+                historyId,
+                parts.ports().clientLoops::peerChannel,
+                parts.ports().clientLoops,
+                clock));
     disk = parts.disk();
     ports = parts.ports();
     registry =

@@ -59,8 +59,7 @@ class SlowWatcherTest {
         client.registration().register(registerAll(round));
       }
       client.register("quick", "i-1", 60_000);
-      assertThat(Watches.nextDelta(quick).getUpserts(0).getInstanceId())
-          .isEqualTo("i-1");
+      assertThat(Watches.nextDelta(quick).getUpserts(0).getInstanceId()).isEqualTo("i-1");
       // The node has sent only the messages that were read and those in the connection's buffers.
       assertThat(Scrape.value(server, "rollcall_watch_messages_total")).isLessThan(12);
 

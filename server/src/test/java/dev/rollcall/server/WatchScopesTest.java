@@ -148,8 +148,7 @@ class WatchScopesTest extends OnOneNode {
     assertThat(deleted.getPreviousRevision()).isEqualTo(snapshot.getRevision());
     put("cfg/c", "2");
     for (int i = 0; i < 2; i++) {
-      assertThat(Watches.nextDelta(watch).getKeysPut(0).getKey())
-          .isEqualTo("cfg/c");
+      assertThat(Watches.nextDelta(watch).getKeysPut(0).getKey()).isEqualTo("cfg/c");
     }
     watch.end();
   }

@@ -20,7 +20,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * Checks the manifests of dist/deploy/kubernetes against the model of the official Kubernetes client.
+ * Checks the manifests of dist/deploy/kubernetes against the model of the official Kubernetes
+ * client.
  */
 class ManifestsTest {
   private static final Path DIRECTORY = Path.of("../../dist/deploy/kubernetes");

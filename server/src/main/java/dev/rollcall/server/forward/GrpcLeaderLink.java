@@ -130,8 +130,7 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
     }
     long now = clock.nanoTime();
     boolean soon =
-        stream != null
-            && now - lane.openedNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
+        stream != null && now - lane.openedNanos < TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
     if (soon) {
       return null;
     }
@@ -139,7 +138,8 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
     // gRPC's own back-off between connection attempts grows to minutes; an election takes a second.
     connection.channel().resetConnectBackoff();
     LeaderStream opened =
-        LeaderStream.open(connection.channel(), StreamIdentity.headers(historyId, leader), afterCurrentWork);
+        LeaderStream.open(
+            connection.channel(), StreamIdentity.headers(historyId, leader), afterCurrentWork);
     lane.stream = opened;
     return opened;
   }
