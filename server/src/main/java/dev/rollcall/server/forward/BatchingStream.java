@@ -17,6 +17,9 @@ final class BatchingStream<T extends MessageLite> {
   /** Messages are joined up to this size. A larger message is sent alone. */
   static final int BATCH_BYTES_MAX = 128 << 10;
 
+  /** The receiver limits the messages that wait for its thread, and so also the work in them. */
+  static final int BATCH_MESSAGES_MAX = 32;
+
   private final SerialStream<T> out;
   private final BiFunction<T, List<T>, T> join;
   private final Executor afterCurrentWork;
@@ -41,7 +44,7 @@ final class BatchingStream<T extends MessageLite> {
     boolean isFirst;
     synchronized (this) {
       isFirst = batch.isEmpty();
-      if (batchBytes + bytes > BATCH_BYTES_MAX) {
+      if (batch.size() == BATCH_MESSAGES_MAX || batchBytes + bytes > BATCH_BYTES_MAX) {
         offerBatch();
       }
       batch.add(message);

@@ -74,8 +74,13 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
 
   /** The latest stream for one kind of request. */
   private static final class Lane {
+    final Executor afterCurrentWork;
     @Nullable LeaderStream stream;
     long openedNanos;
+
+    Lane(Executor afterCurrentWork) {
+      this.afterCurrentWork = afterCurrentWork;
+    }
 
     void close() {
       if (stream != null) {
@@ -139,7 +144,7 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
     connection.channel().resetConnectBackoff();
     LeaderStream opened =
         LeaderStream.open(
-            connection.channel(), StreamIdentity.headers(historyId, leader), afterCurrentWork);
+            connection.channel(), StreamIdentity.headers(historyId, leader), lane.afterCurrentWork);
     lane.stream = opened;
     return opened;
   }
@@ -152,6 +157,8 @@ public final class GrpcLeaderLink implements LeaderLink, AutoCloseable {
   }
 
   private Connection connect(Target target) {
-    return new Connection(channels.apply(target.address()), new Lane(), new Lane());
+    // Renewals arrive here joined already, and must not wait for the end of a turn.
+    return new Connection(
+        channels.apply(target.address()), new Lane(afterCurrentWork), new Lane(Runnable::run));
   }
 }

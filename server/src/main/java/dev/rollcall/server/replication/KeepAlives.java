@@ -27,15 +27,19 @@ import java.util.stream.Stream;
  * Renews leases. The leader confirms its leadership by a read round that begins after the request
  * arrived, and then moves the deadlines ({@link LeaseExpirer}). Other nodes forward their requests
  * to the leader, and split its response. A round or a forwarded request costs far more than a
- * renewal, so each node collects requests until the next tick. Renewals may be repeated safely.
- * Thread-safe; a lock is held briefly, but not while calling out.
+ * renewal, so a follower collects requests until the next tick, and a busy leader does unless they
+ * have several leases. Renewals may be repeated safely. Thread-safe; a lock is held briefly, but
+ * not while calling out.
  */
 final class KeepAlives {
   /** The maximum number of leases in one forwarded request. */
   static final int FORWARDED_LEASES_MAX = 10_000;
 
-  /** For this many leases a leader starts a round at once. */
-  static final int ROUND_LEASES_MIN = 64;
+  /**
+   * For this many leases a leader starts a round at once. It is less than the open requests of one
+   * stream, so that ticks do not limit the rate of a client with many leases.
+   */
+  static final int ROUND_LEASES_MIN = 8;
 
   /** The rounds between two ticks that a leader starts at once, so that rare renewals are fast. */
   static final int IMMEDIATE_ROUNDS_MAX = 2;

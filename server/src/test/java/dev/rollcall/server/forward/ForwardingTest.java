@@ -59,7 +59,10 @@ class ForwardingTest {
     GrpcLeaderLink link = openLink();
 
     followerLoop.beginTurn();
-    var outcomes = LongStream.rangeClosed(2, 100).mapToObj(id -> send(link, id, 10)).toList();
+    var outcomes =
+        LongStream.rangeClosed(2, BatchingStream.BATCH_MESSAGES_MAX + 1)
+            .mapToObj(id -> send(link, id, 10))
+            .toList();
     followerLoop.runNext();
     leaderLoop.runNext();
     applyThread.runNext();

@@ -112,7 +112,7 @@ class KeepAliveTest {
   @Test
   void leaderStartsFewRoundsForSingleRenewalsBetweenTicks() {
     ManualNode leader = aloneAfterATick();
-    var all = Stream.generate(() -> renewWithoutTick(leader, 1)).limit(10).toList();
+    var all = Stream.generate(() -> renewWithoutTick(leader, 1)).limit(6).toList();
 
     assertThat(all).filteredOn(RecordedResult::isDone).hasSize(KeepAlives.IMMEDIATE_ROUNDS_MAX);
     leader.tick();

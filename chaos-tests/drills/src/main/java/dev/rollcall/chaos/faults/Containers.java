@@ -201,7 +201,7 @@ public final class Containers implements Callable<Integer> {
           .ifPresent(missing -> {
             throw new ParameterException(
                 spec.commandLine(),
-                "there is no image %s: build it with 'dist/deploy/image' and 'dist/deploy/chaos-image'"
+                "there is no image %s: run dist/deploy/image and dist/deploy/chaos-image"
                     .formatted(missing));
           });
     }

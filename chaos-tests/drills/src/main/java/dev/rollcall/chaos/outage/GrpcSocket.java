@@ -24,6 +24,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ final class GrpcSocket implements AutoCloseable {
   /** More than a client receives in a drill, so that it never has to update a window. */
   private static final int WINDOW_BYTES = 1 << 30;
 
+  private static final int CONNECT_MILLIS_MAX = 30_000;
   private static final int READ_BUFFER_BYTES = 2 << 10;
 
   private final Socket socket;
@@ -57,7 +59,9 @@ final class GrpcSocket implements AutoCloseable {
   }
 
   static GrpcSocket connect(int port) throws IOException {
-    var connection = new GrpcSocket(new Socket(InetAddress.getLoopbackAddress(), port));
+    var connection = new GrpcSocket(new Socket());
+    connection.socket.connect(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS_MAX);
     connection.socket.setTcpNoDelay(true);
     connection.unsent.writeBytes(PREFACE);
     connection
@@ -139,7 +143,7 @@ final class GrpcSocket implements AutoCloseable {
       while (true) {
         readFrame(in, decoder);
       }
-    } catch (IOException | Http2Exception e) {
+    } catch (IOException | Http2Exception | RuntimeException e) {
       calls.values().forEach(responses -> responses.fail(e.toString()));
     }
   }

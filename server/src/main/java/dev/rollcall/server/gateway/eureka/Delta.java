@@ -28,6 +28,9 @@ final class Delta {
    */
   static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** A larger app may not cache its bytes, so the delta caches those of each instance. */
+  private static final int SHARED_INSTANCES_MAX = 100;
+
   static final Delta EMPTY = new Delta(Collections.emptySortedMap());
 
   /** By the name of the app. The next delta shares the parts that do not change. */
@@ -96,7 +99,7 @@ final class Delta {
     void added(AppView app) {
       app.snapshot().instances().forEach(instance -> put(app.name(), instance, Action.ADDED));
       var events = eventsOf(app.name());
-      if (events.size() == app.snapshot().size()) {
+      if (events.size() == app.snapshot().size() && events.size() <= SHARED_INSTANCES_MAX) {
         // The list of all apps has the same bytes. After a start this is true of nearly all apps.
         parts.put(app.name(), Part.of(events, app));
         changed.remove(app.name());
