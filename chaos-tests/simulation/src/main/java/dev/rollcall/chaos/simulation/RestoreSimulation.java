@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
@@ -34,6 +35,7 @@ final class RestoreSimulation {
   private static final int LATER_HISTORIES_MAX = 3;
   private static final int PROGRAMS = 4;
   private static final long RETRY_NANOS = SECOND;
+  private static final long JOIN_UNDER_LOAD_NANOS_MAX = 30 * SECOND;
   private static final long WALL_CLOCK_ERROR_MILLIS_MAX = 7_200_000;
 
   /** Longer than a client considers itself the holder of a lock after the last renewal. */
@@ -130,7 +132,7 @@ final class RestoreSimulation {
     for (int more = random.nextInt(LATER_HISTORIES_MAX + 1); more > 0; more--) {
       beginNextHistory();
       awaitResponses();
-      addMembers();
+      addMembersUnderLoad();
       settle();
       stopSomePrograms();
       load.resume();
@@ -219,6 +221,23 @@ final class RestoreSimulation {
     for (int number = 1; number < MEMBERS; number++) {
       join(cluster.add());
     }
+  }
+
+  /**
+   * Pauses the clients if the joins take long. A sole voter commits without waiting for anyone, so
+   * with the smallest limits of replication a learner cannot keep up with it.
+   */
+  private void addMembersUnderLoad() {
+    var isJoining = new AtomicBoolean(true);
+    time.after(
+        JOIN_UNDER_LOAD_NANOS_MAX,
+        () -> {
+          if (isJoining.get()) {
+            load.pause();
+          }
+        });
+    addMembers();
+    isJoining.set(false);
   }
 
   private void awaitResponses() {
