@@ -151,18 +151,18 @@ class WatchConcurrencyTest {
     while (!cache.instances.containsKey(LAST)) {
       var wakeUps = new Semaphore(0);
       try (var cursor = hub.watchState(key, wakeUps::release)) {
+        int callsWithoutWakeUp = 0;
         for (int events = 0; events < eventsMax; ) {
           var event = cursor.next();
+          callsWithoutWakeUp++;
           if (event instanceof StateEvent.Idle) {
             if (cache.instances.containsKey(LAST)) {
               break;
             }
             assertThat(wakeUps.tryAcquire(1, TimeUnit.MINUTES)).as("woken").isTrue();
-            // Another wake-up may have come during the previous call, for an event that it
-            // returned.
-            assertThat(wakeUps.drainPermits())
-                .as("at most one wake-up for each call")
-                .isLessThanOrEqualTo(1);
+            // Each earlier call may have got a wake-up, too, for an event that it returned.
+            callsWithoutWakeUp -= 1 + wakeUps.drainPermits();
+            assertThat(callsWithoutWakeUp).as("at most one wake-up for each call").isNotNegative();
           } else {
             cache.take(event, events == 0);
             events++;
