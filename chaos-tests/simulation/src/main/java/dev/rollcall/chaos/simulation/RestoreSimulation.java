@@ -274,7 +274,13 @@ final class RestoreSimulation {
   }
 
   private boolean isVoter(SimNode node) {
-    return cluster.leader().filter(leader -> configuration(leader).isVoter(node.id())).isPresent();
+    return cluster
+        .leader()
+        .map(leader -> leader.requireProcess().status())
+        // A crash could still undo a configuration that is not committed.
+        .filter(status -> status.commitIndex() >= status.configurationIndex())
+        .filter(status -> status.configuration().isVoter(node.id()))
+        .isPresent();
   }
 
   private static Configuration configuration(SimNode leader) {

@@ -30,6 +30,11 @@ final class SimLocker {
   /** The TTL of the lease: long compared with the errors of the nodes' clocks. */
   private static final long TTL_MILLIS = 10_000;
 
+  private static final long TRUSTED_NANOS = TTL_MILLIS * MILLISECOND / 5 * 4;
+
+  /** Just before a node whose clock is far too fast would end the lease. */
+  private static final long NEARLY_TTL_NANOS = (TTL_MILLIS - 500) * MILLISECOND;
+
   private static final long RENEW_MILLIS = 2_000;
   private static final int SILENT_EVERY = 4;
 
@@ -91,7 +96,7 @@ final class SimLocker {
         outcome -> {
           if (outcome.orElse(null) instanceof Outcome.LeaseGranted granted) {
             leaseId = granted.leaseId();
-            leaseUntilNanos = requestedNanos + TTL_MILLIS * MILLISECOND / 5 * 4;
+            leaseUntilNanos = requestedNanos + TRUSTED_NANOS;
             renewLater(current);
             createKey(current);
           } else {
@@ -165,8 +170,19 @@ final class SimLocker {
         });
   }
 
+  /**
+   * A real client cannot know of a clock that gains more than its margin; then only the fencing
+   * token protects it. This one gives up, so that two holders are always a fault of the registry.
+   */
   private boolean hasLease() {
-    return cluster.time().nowNanos() < leaseUntilNanos;
+    long now = cluster.time().nowNanos();
+    long renewedNanos = leaseUntilNanos - TRUSTED_NANOS;
+    return now < leaseUntilNanos
+        && cluster.nodes().stream()
+            .map(SimNode::clock)
+            .allMatch(clock ->
+                clock.leaseNanosMaxAt(now) - clock.leaseNanosMaxAt(renewedNanos)
+                    < NEARLY_TTL_NANOS);
   }
 
   private void releaseLocally() {
@@ -187,7 +203,7 @@ final class SimLocker {
         leaseId,
         ttl -> {
           if (current == acquisition && ttl.orElse(0L) > 0) {
-            long until = requestedNanos + TTL_MILLIS * MILLISECOND / 5 * 4;
+            long until = requestedNanos + TRUSTED_NANOS;
             // After the lease may have expired, a late response to a renewal does not restore the
             // lock.
             leaseUntilNanos = hasLease() ? Math.max(leaseUntilNanos, until) : 0;
