@@ -17,7 +17,7 @@ final class BatchingStream<T extends MessageLite> {
   /** Messages are joined up to this size. A larger message is sent alone. */
   static final int BATCH_BYTES_MAX = 128 << 10;
 
-  /** The receiver limits the messages that wait for its thread, and so also the work in them. */
+  /** Limits the requests that wait for a thread of the leader, which counts only messages. */
   static final int BATCH_MESSAGES_MAX = 32;
 
   private final SerialStream<T> out;

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
  * Renews leases. The leader confirms its leadership by a read round that begins after the request
  * arrived, and then moves the deadlines ({@link LeaseExpirer}). Other nodes forward their requests
  * to the leader, and split its response. A round or a forwarded request costs far more than a
- * renewal, so a follower collects requests until the next tick, and a busy leader does unless they
- * have several leases. Renewals may be repeated safely. Thread-safe; a lock is held briefly, but
- * not while calling out.
+ * renewal, so a follower collects requests until the next tick. A busy leader collects them until
+ * the next tick or until it has {@value #ROUND_LEASES_MIN} leases. Renewals may be repeated safely.
+ * Thread-safe; a lock is held briefly, but not while calling out.
  */
 final class KeepAlives {
   /** The maximum number of leases in one forwarded request. */

@@ -8,6 +8,7 @@ import dev.rollcall.forward.v1.ForwardingGrpc;
 import dev.rollcall.raft.core.NodeId;
 import dev.rollcall.raft.core.Payload;
 import dev.rollcall.raft.driver.Clock;
+import dev.rollcall.server.TestClient;
 import dev.rollcall.server.api.CallThreads;
 import dev.rollcall.server.replication.ForwardRequest;
 import dev.rollcall.server.replication.ForwardRequest.Operation;
@@ -73,6 +74,24 @@ class ForwardingTest {
   }
 
   @Test
+  void commandBeyondTheCountOfABatchGetsItsOwnMessage() throws Exception {
+    GrpcLeaderLink link = openLink();
+
+    followerLoop.beginTurn();
+    var outcomes =
+        LongStream.rangeClosed(2, BatchingStream.BATCH_MESSAGES_MAX + 2)
+            .mapToObj(id -> send(link, id, 10))
+            .toList();
+    followerLoop.runNext();
+    leaderLoop.runNext();
+    leaderLoop.runNext();
+    applyThread.runNext();
+
+    assertThat(outcomes.getLast().get(20, TimeUnit.SECONDS))
+        .isEqualTo(outcomeOf(outcomes.size() + 1L));
+  }
+
+  @Test
   void largeCommandsAreNotJoined() throws Exception {
     GrpcLeaderLink link = openLink();
 
@@ -104,18 +123,22 @@ class ForwardingTest {
 
   @Test
   void olderLeaderGetsNoBatches() throws Exception {
-    var requests = new Messages<dev.rollcall.forward.v1.ForwardRequest>();
+    var opened =
+        new CompletableFuture<
+            TestClient.Stream<ForwardResponse, dev.rollcall.forward.v1.ForwardRequest>>();
     var older =
         new ForwardingGrpc.ForwardingImplBase() {
           @Override
           public StreamObserver<dev.rollcall.forward.v1.ForwardRequest> forward(
               StreamObserver<ForwardResponse> responses) {
-            responses.onNext(ForwardResponse.getDefaultInstance());
-            return requests;
+            opened.complete(new TestClient.Stream<>(requests -> responses));
+            return opened.join();
           }
         };
     GrpcLeaderLink link = linkTo(older.bindService());
     var unused = send(link, 1, 10);
+    var requests = opened.get(20, TimeUnit.SECONDS);
+    requests.send(ForwardResponse.getDefaultInstance());
     requests.next();
 
     followerLoop.beginTurn();
@@ -128,16 +151,17 @@ class ForwardingTest {
 
   @Test
   void olderFollowerGetsNoBatches() throws Exception {
-    var responses = new Messages<ForwardResponse>();
     var headers = StreamIdentity.headers(HISTORY, LEADER);
-    var requests =
+    var stub =
         ForwardingGrpc.newStub(channelTo(leader()))
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-            .forward(responses);
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    var responses =
+        new TestClient.Stream<dev.rollcall.forward.v1.ForwardRequest, ForwardResponse>(
+            stub::forward);
     assertThat(responses.next().getRequestId()).isZero();
 
     for (int id = 1; id <= 2; id++) {
-      requests.onNext(ForwardCodec.toMessage(command(id, 10)));
+      responses.send(ForwardCodec.toMessage(command(id, 10)));
       leaderLoop.runNext();
     }
 
@@ -205,7 +229,7 @@ class ForwardingTest {
 
   /** The tasks of one thread of a node. */
   private static final class Tasks implements Executor, CallThreads {
-    private final Messages<Runnable> waiting = new Messages<>();
+    private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
     private boolean isCurrent;
 
     /** From now on, the test's thread counts as this thread. */
@@ -215,7 +239,7 @@ class ForwardingTest {
 
     @Override
     public void execute(Runnable task) {
-      waiting.onNext(task);
+      waiting.add(task);
     }
 
     @Override
@@ -229,26 +253,7 @@ class ForwardingTest {
     }
 
     void runNext() throws InterruptedException {
-      waiting.next().run();
+      Objects.requireNonNull(waiting.poll(20, TimeUnit.SECONDS), "no task within 20 s").run();
     }
-  }
-
-  private static final class Messages<T> implements StreamObserver<T> {
-    private final BlockingQueue<T> queue = new LinkedBlockingQueue<>();
-
-    T next() throws InterruptedException {
-      return Objects.requireNonNull(queue.poll(20, TimeUnit.SECONDS), "nothing arrived in 20 s");
-    }
-
-    @Override
-    public void onNext(T message) {
-      queue.add(message);
-    }
-
-    @Override
-    public void onError(Throwable failure) {}
-
-    @Override
-    public void onCompleted() {}
   }
 }

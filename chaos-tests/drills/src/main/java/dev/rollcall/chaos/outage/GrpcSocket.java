@@ -27,12 +27,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A gRPC connection to this machine, for small requests. A channel of gRPC's library takes several
- * times the CPU, which the nodes on the same machine then lack. Thread-safe; methods block.
+ * A gRPC connection to this machine, for small requests. It needs less CPU than a channel of gRPC's
+ * library, which matters because the nodes run on the same cores. Thread-safe; methods block.
  */
 final class GrpcSocket implements AutoCloseable {
   private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
@@ -159,14 +160,14 @@ final class GrpcSocket implements AutoCloseable {
     ByteBuf payload = Unpooled.wrappedBuffer(bytes);
     byte type = (byte) lengthAndType;
     switch (type) {
-      case DATA -> responsesOf(streamId).add(payload);
+      case DATA -> responsesOf(streamId).ifPresent(call -> call.add(payload));
       case HEADERS -> {
         if (flags.priorityPresent()) {
           payload.skipBytes(Http2CodecUtil.PRIORITY_ENTRY_LENGTH);
         }
         Http2Headers headers = decoder.decodeHeaders(streamId, payload);
         if (flags.endOfStream()) {
-          responsesOf(streamId).end(headers);
+          responsesOf(streamId).ifPresent(call -> call.end(headers));
           calls.remove(streamId);
         }
       }
@@ -175,16 +176,16 @@ final class GrpcSocket implements AutoCloseable {
           sendFrame(type, Http2Flags.ACK, 0, type == PING ? payload : Unpooled.EMPTY_BUFFER);
         }
       }
-      case RST_STREAM -> responsesOf(streamId).fail("the node reset the stream");
+      case RST_STREAM ->
+          responsesOf(streamId).ifPresent(call -> call.fail("the node reset the stream"));
       case GO_AWAY -> throw new IOException("the node sent GOAWAY");
       default -> {}
     }
   }
 
-  /** Frames of a call that has ended go to responses that nobody reads. */
-  private GrpcResponses responsesOf(int streamId) {
-    GrpcResponses responses = calls.get(streamId);
-    return responses == null ? new GrpcResponses() : responses;
+  /** Returns the responses of an open call; empty if the call has ended. */
+  private Optional<GrpcResponses> responsesOf(int streamId) {
+    return Optional.ofNullable(calls.get(streamId));
   }
 
   @Override

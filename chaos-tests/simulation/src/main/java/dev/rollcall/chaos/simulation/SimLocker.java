@@ -171,8 +171,8 @@ final class SimLocker {
   }
 
   /**
-   * A real client cannot know of a clock that gains more than its margin; then only the fencing
-   * token protects it. This one gives up, so that two holders are always a fault of the registry.
+   * Also returns false when the TTL has nearly passed on the clock of any node. A real client
+   * cannot know this; the simulated one uses it so that a fast clock does not cause two holders.
    */
   private boolean hasLease() {
     long now = cluster.time().nowNanos();

@@ -28,7 +28,7 @@ final class Delta {
    */
   static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A larger app may not cache its bytes, so the delta caches those of each instance. */
+  /** {@link AppView} caches only short apps. For larger ones, the delta caches each instance. */
   private static final int SHARED_INSTANCES_MAX = 100;
 
   static final Delta EMPTY = new Delta(Collections.emptySortedMap());
