@@ -18,8 +18,14 @@ import java.util.concurrent.atomic.LongAdder;
 public final class LoadShedder {
   static final long LOOKUP_DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** Below the second after which a follower sends a write to the leader again. */
+  /** When renewals and reads wait this long, writes are refused too, to leave them the CPU. */
   static final long WRITE_DELAY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(750);
+
+  /**
+   * When only writes wait, they are refused after half of the default deadline. A program that
+   * loads data with thousands of open writes keeps a new node busy for seconds, and may not retry.
+   */
+  static final long WRITE_QUEUE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   static final Duration RETRY_MIN = Duration.ofMillis(100);
 
@@ -97,7 +103,7 @@ public final class LoadShedder {
 
   /** Returns the refusal of a new write that adds data, if there is one. */
   public Optional<Refusal> refusalOfWrite() {
-    return Math.max(cpuDelayNanos(), writes.delayNanos()) > WRITE_DELAY_NANOS_MAX
+    return cpuDelayNanos() > WRITE_DELAY_NANOS_MAX || writes.delayNanos() > WRITE_QUEUE_NANOS_MAX
         ? Optional.of(refuse("new writes", refusedWrites))
         : Optional.empty();
   }

@@ -88,9 +88,17 @@ class LoadShedderTest {
   }
 
   @Test
+  void bulkLoadIsNotRefusedWhileItsWritesEndInTime() {
+    add(shedder.writes(), 2_000);
+    serveFor(shedder.writes(), 4_900);
+
+    assertThat(shedder.refusalOfWrite()).isEmpty();
+  }
+
+  @Test
   void slowDiskRefusesWritesButNoLookups() {
     add(shedder.writes(), MANY);
-    serveFor(shedder.writes(), 800);
+    serveFor(shedder.writes(), 5_100);
 
     assertThat(shedder.refusalOfWrite()).isPresent();
     assertThat(shedder.refusalOfLookup()).isEmpty();
