@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>New: the node id is created with the directory.
  *   <li>Bound: all listed addresses have responded in one round, and the node binds itself to the
- *       set of ids that responded. It never binds itself to another set.
+ *       set of ids that responded. It never binds itself to another set. Before that, it records
+ *       the highest feature level that all of them support.
  *   <li>Initialised: all initial members have reported that they are bound to the same set, or one
  *       of them is initialised, which proves the same. The node first creates the log, with the
  *       initial members in entry 1, and then records in its identity file that it is initialised.
@@ -57,6 +58,7 @@ public final class Bootstrap {
 
   private final BootstrapConfig config;
   private final IdentityFile file;
+  private final FoundingLevelFile foundingLevel;
   private final Disk logDirectory;
   private NodeIdentity identity;
   private volatile Introduction introduction;
@@ -72,9 +74,10 @@ public final class Bootstrap {
   private volatile @Nullable BootstrapRefused refusal;
 
   private Bootstrap(
-      BootstrapConfig config, IdentityFile file, Disk logDirectory, NodeIdentity identity) {
+      BootstrapConfig config, Disk directory, Disk logDirectory, NodeIdentity identity) {
     this.config = config;
-    this.file = file;
+    this.file = new IdentityFile(directory);
+    this.foundingLevel = new FoundingLevelFile(directory);
     this.logDirectory = logDirectory;
     this.identity = identity;
     this.introduction = introductionOf(identity);
@@ -100,7 +103,7 @@ public final class Bootstrap {
     if (found.isEmpty() && !hasLog) {
       NodeIdentity created = NodeIdentity.created(new NodeId(random.nextLong(), random.nextLong()));
       file.write(created);
-      return new Bootstrap(config, file, logDirectory, created);
+      return new Bootstrap(config, directory, logDirectory, created);
     }
     String path = directory.path(IdentityFile.NAME);
     NodeIdentity identity = found.orElseThrow(() -> identityMissing(path));
@@ -126,7 +129,7 @@ public final class Bootstrap {
     if (!hasLog) {
       requireFree(path, identity, config);
     }
-    return new Bootstrap(config, file, logDirectory, identity);
+    return new Bootstrap(config, directory, logDirectory, identity);
   }
 
   /**
@@ -282,7 +285,7 @@ public final class Bootstrap {
     var start = new LogStart(EntryId.NONE, new ConfigurationAt(0, admission.configuration()));
     beginLog(logIdentity(identity.destination()), start);
     InitialisedNode node = initialised();
-    return new InitialisedNode(node.identity(), node.log(), true);
+    return new InitialisedNode(node.identity(), node.log(), true, 0);
   }
 
   /** The current introduction of this node. Thread-safe. */
@@ -317,12 +320,16 @@ public final class Bootstrap {
       return false;
     }
     if (!identity.isBound()) {
+      if (config.featureLevel() > 0) {
+        foundingLevel.write(answers.commonFeatureLevel());
+      }
       become(identity.boundTo(initialMembers));
     }
     return answers.areAllBoundTo(initialMembers);
   }
 
   private InitialisedNode initialised() {
+    int level = identity.isBound() ? Math.min(foundingLevel.read(), config.featureLevel()) : 0;
     LogIdentity logIdentity = logIdentity(identity.destination());
     SegmentedLog log =
         SegmentedLog.exists(logDirectory)
@@ -340,7 +347,7 @@ public final class Bootstrap {
         throw e;
       }
     }
-    return new InitialisedNode(logIdentity, log, false);
+    return new InitialisedNode(logIdentity, log, false, level);
   }
 
   private void beginLog(LogIdentity logIdentity, LogStart start) {
@@ -365,7 +372,9 @@ public final class Bootstrap {
         config.clientAddress(),
         config.listed(),
         of.initialMembers(),
-        of.cluster());
+        of.cluster(),
+        Optional.empty(),
+        config.featureLevel());
   }
 
   private Map<String, Introduction> exchangeIntroductions(IntroductionClient introductionClient)

@@ -16,13 +16,15 @@ import java.util.Optional;
  * @param join peer address of any member of the cluster to join; empty for an initial member. Not
  *     used after the node is initialised
  * @param log settings of the log
+ * @param featureLevel the highest feature level that the software supports; 0 if it has none
  */
 public record BootstrapConfig(
     String peerAddress,
     String clientAddress,
     List<String> listed,
     Optional<String> join,
-    LogConfig log) {
+    LogConfig log,
+    int featureLevel) {
   /**
    * Checks the addresses.
    *
@@ -51,7 +53,7 @@ public record BootstrapConfig(
   /** Returns the settings of an initial member of a new cluster. */
   public static BootstrapConfig initialMember(
       String peerAddress, String clientAddress, List<String> listed, LogConfig log) {
-    return new BootstrapConfig(peerAddress, clientAddress, listed, Optional.empty(), log);
+    return new BootstrapConfig(peerAddress, clientAddress, listed, Optional.empty(), log, 0);
   }
 
   /**
@@ -60,7 +62,12 @@ public record BootstrapConfig(
    */
   public static BootstrapConfig joining(
       String peerAddress, String clientAddress, String join, LogConfig log) {
-    return new BootstrapConfig(peerAddress, clientAddress, List.of(), Optional.of(join), log);
+    return new BootstrapConfig(peerAddress, clientAddress, List.of(), Optional.of(join), log, 0);
+  }
+
+  /** Returns a copy with the highest feature level that the software supports. */
+  public BootstrapConfig supporting(int level) {
+    return new BootstrapConfig(peerAddress, clientAddress, listed, join, log, level);
   }
 
   private static void requireJoinable(List<String> listed, String join, String peerAddress) {

@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param cluster the cluster of the node; empty until the node is initialised
  * @param waitsFor the cluster that the node is waiting to join; empty if the node is not waiting,
  *     or does not know the cluster yet
- * @param featureLevel the highest feature level that the node's software supports, or 0 if unknown;
- *     not used in this package
+ * @param featureLevel the highest feature level that the node's software supports, or 0 if unknown
  */
 public record Introduction(
     NodeId nodeId,
@@ -45,12 +44,6 @@ public record Introduction(
       List<Member> agreed,
       Optional<ClusterIdentity> cluster) {
     this(nodeId, peerAddress, clientAddress, listed, agreed, cluster, Optional.empty(), 0);
-  }
-
-  /** Returns a copy with the highest feature level that the software supports. */
-  public Introduction withFeatureLevel(int level) {
-    return new Introduction(
-        nodeId, peerAddress, clientAddress, listed, agreed, cluster, waitsFor, level);
   }
 
   /** Returns a copy with the cluster that the node is waiting to join. */

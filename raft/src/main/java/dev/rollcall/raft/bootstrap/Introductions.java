@@ -99,6 +99,13 @@ final class Introductions {
         && answers.values().stream().allMatch(other -> other.agreed().equals(initialMembers));
   }
 
+  /** The highest feature level that this node and all that have responded support. */
+  int commonFeatureLevel() {
+    return answers.values().stream()
+        .mapToInt(Introduction::featureLevel)
+        .reduce(self.featureLevel(), Math::min);
+  }
+
   /** The progress line for operators. */
   String waitingFor(List<Member> initialMembers) {
     int members = self.listed().size();

@@ -47,6 +47,12 @@ final class BootstrapGroup {
     host.start();
   }
 
+  /** Restarts a node with a version that supports this feature level. */
+  void install(String address, int featureLevel) {
+    host(address).featureLevel = featureLevel;
+    start(address);
+  }
+
   void alias(String alias, String address) {
     aliases.put(alias, address);
   }
@@ -227,6 +233,7 @@ final class BootstrapGroup {
   private final class Host {
     private final String address;
     private List<String> listed;
+    private int featureLevel = 6;
     private MemoryDisk directory = new MemoryDisk(random);
     private MemoryDisk logDirectory = new MemoryDisk(random);
     private @Nullable Bootstrap bootstrap;
@@ -241,7 +248,8 @@ final class BootstrapGroup {
     private void start() {
       stop();
       BootstrapConfig config =
-          BootstrapConfig.initialMember(address, "client-" + address, listed, LOG);
+          BootstrapConfig.initialMember(address, "client-" + address, listed, LOG)
+              .supporting(featureLevel);
       bootstrap = Bootstrap.open(directory, logDirectory, config, random);
     }
 

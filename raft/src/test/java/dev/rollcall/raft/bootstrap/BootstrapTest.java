@@ -34,6 +34,30 @@ class BootstrapTest {
   }
 
   @Test
+  void foundingLevelIsTheLowestOfAllMembersAndOutlivesACrashAtAnyStep() {
+    for (Loss loss : Loss.values()) {
+      boolean hasCrashed = true;
+      for (int operations = 0; hasCrashed; operations++) {
+        var mixed = new BootstrapGroup(random(operations), "a:1", "b:1", "c:1");
+        mixed.install("b:1", 5);
+        hasCrashed = mixed.runWithCrash("a:1", false, operations, loss);
+        assertThat(mixed.addresses())
+            .map(it -> mixed.initialised(it).foundingLevel())
+            .containsOnly(5);
+      }
+    }
+  }
+
+  @Test
+  void upgradeDoesNotChangeTheFoundingLevel() {
+    group.install("a:1", 0);
+    group.runUntilInitialised();
+    group.addresses().forEach(address -> group.install(address, 7));
+    group.runUntilInitialised();
+    assertThat(group.addresses()).map(it -> group.initialised(it).foundingLevel()).containsOnly(0);
+  }
+
+  @Test
   void aSingleMemberFoundsItsClusterAlone() {
     BootstrapGroup alone = new BootstrapGroup(random(1), "a:1");
     alone.step("a:1");
