@@ -35,7 +35,7 @@ public enum Reason {
   VALUE_TOO_LARGE,
   /** No such key. */
   KEY_NOT_FOUND,
-  /** One request would delete more than 1,000 keys or 4 MiB, or read more than 1 MiB. */
+  /** One request would delete or read more keys than the limits allow. */
   TOO_MANY_KEYS,
   /** The stream, the connection or the node has reached its limit of watches. */
   TOO_MANY_WATCHES,
@@ -56,7 +56,7 @@ public enum Reason {
   REQUEST_TOO_OLD,
   /** The client session has ended. */
   SESSION_EXPIRED,
-  /** The lease already has 1,000 instances, 1,000 keys, or 4 MiB of keys. */
+  /** The lease already has 1,000 instances, or as many keys as the limits allow. */
   LEASE_FULL,
   /** The node has too many requests in flight. */
   OVERLOADED,
@@ -107,6 +107,8 @@ public enum Reason {
   NOT_PERMITTED,
   /** The namespace has reached its limit of instances or keys. */
   NAMESPACE_FULL,
+  /** Another live host has this name. */
+  HOST_IN_USE,
   /** Set by the client: no node responded. */
   UNREACHABLE,
   /** Set by the client: none of the above; see the message. */

@@ -41,6 +41,12 @@ final class CompactionApplier {
     return new Outcome.ChangesCompacted(counters.revision, counters.compactRevision);
   }
 
+  Outcome apply(Command.AnnounceCompaction command) {
+    boolean isNew = command.revision() > counters.announcedCompaction;
+    counters.announcedCompaction = Math.max(counters.announcedCompaction, command.revision());
+    return new Outcome.CompactionAnnounced(counters.revision, isNew);
+  }
+
   /** Writes the revisions of services to rows. */
   private final class Rows implements InstanceTable.RevisionStore {
     @Override

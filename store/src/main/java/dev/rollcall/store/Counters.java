@@ -19,6 +19,12 @@ final class Counters {
   /** The feature level of the cluster. */
   int featureLevel = Features.FIRST_LEVEL;
 
+  /** See {@link StoreStatus#foundingLevel}. */
+  int foundingLevel;
+
+  /** The highest revision of the compactions that clients have announced. */
+  long announcedCompaction;
+
   /** Highest wall clock seen in an entry. */
   long wallMillis;
 

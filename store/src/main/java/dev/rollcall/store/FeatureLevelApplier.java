@@ -45,8 +45,14 @@ final class FeatureLevelApplier {
       return new Outcome.FeatureLevelHigher(counters.revision, counters.featureLevel);
     }
     if (level > counters.featureLevel) {
+      // Versions with lower levels ignore the flag, and all members must write the same row.
+      if (command.isFounding()
+          && counters.featureLevel == Features.FIRST_LEVEL
+          && level >= Features.HOSTS_LEVEL) {
+        counters.foundingLevel = level;
+      }
       counters.featureLevel = level;
-      rows.putFeatureLevel(level);
+      rows.putFeatureLevel(level, counters.foundingLevel);
     }
     return new Outcome.FeatureLevelRaised(counters.revision, level);
   }

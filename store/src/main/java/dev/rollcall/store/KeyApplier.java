@@ -6,10 +6,10 @@ import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.kv.KeyDraft;
 import dev.rollcall.store.kv.KeyEdit;
 import dev.rollcall.store.kv.KeyEntry;
+import dev.rollcall.store.kv.KeyLimits;
 import dev.rollcall.store.kv.KeyOperation;
 import dev.rollcall.store.kv.KeyTable;
 import dev.rollcall.store.lease.KeyUsage;
-import dev.rollcall.store.lease.Lease;
 import dev.rollcall.store.lease.LeaseTable;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,12 @@ final class KeyApplier {
         foldedNamespace,
         counters.revision + 1,
         CommandRules.putOfSameValueCreatesRevision(
-            foldedNamespace, putOfSameValueCreatesRevision, counters.featureLevel));
+            foldedNamespace, putOfSameValueCreatesRevision, counters.featureLevel),
+        limits());
+  }
+
+  private KeyLimits limits() {
+    return CommandRules.keyLimits(counters.featureLevel);
   }
 
   /**
@@ -139,8 +144,8 @@ final class KeyApplier {
       var before = leases.keyUsage(change.getKey());
       var after = before.plus(change.getValue());
       boolean isFull =
-          (after.keys() > before.keys() && after.keys() > Lease.KEYS_MAX)
-              || (after.bytes() > before.bytes() && after.bytes() > Lease.KEY_BYTES_MAX);
+          (after.keys() > before.keys() && after.keys() > limits().keys())
+              || (after.bytes() > before.bytes() && after.bytes() > limits().bytes());
       if (isFull) {
         return Optional.of(new Outcome.LeaseKeysFull(counters.revision, change.getKey()));
       }

@@ -1,6 +1,7 @@
 package dev.rollcall.store;
 
 import dev.rollcall.store.base.Invariant;
+import dev.rollcall.store.catalog.CatalogEditor;
 import dev.rollcall.store.command.Change;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Command.LeaseChoice;
@@ -28,18 +29,21 @@ final class RegistrationApplier {
   private final LeaseTable leases;
   private final UsableLeases usableLeases;
   private final RevisionWriter writer;
+  private final CatalogEditor catalog;
 
   RegistrationApplier(
       Counters counters,
       InstanceTable instances,
       LeaseTable leases,
       UsableLeases usableLeases,
-      RevisionWriter writer) {
+      RevisionWriter writer,
+      CatalogEditor catalog) {
     this.counters = counters;
     this.instances = instances;
     this.leases = leases;
     this.usableLeases = usableLeases;
     this.writer = writer;
+    this.catalog = catalog;
   }
 
   Outcome apply(Command.Register command) {
@@ -119,12 +123,17 @@ final class RegistrationApplier {
     if (command.incarnation() > incarnation) {
       return new Outcome.InstanceNotFound(counters.revision, command.key());
     }
+    catalog.deregistered(live);
     writer.deregister(live);
     return new Outcome.Deregistered(writer.commit());
   }
 
   Outcome apply(Command.GrantLease command) {
-    var lease = writer.grantLease(command.ttlMillis(), command.foldedNamespace());
+    if (leases.contains(command.chosenId())) {
+      return new Outcome.LeaseExists(counters.revision, command.chosenId());
+    }
+    var lease =
+        writer.grantLease(command.ttlMillis(), command.foldedNamespace(), command.chosenId());
     return new Outcome.LeaseGranted(counters.revision, lease.id(), lease.ttlMillis());
   }
 
@@ -133,9 +142,9 @@ final class RegistrationApplier {
     if (lease.isEmpty()) {
       return new Outcome.LeaseNotFound(counters.revision, command.leaseId());
     }
-    int removed = writer.endLease(lease.get(), Change.Cause.DEREGISTERED);
-    return new Outcome.LeaseRevoked(
-        removed == 0 ? counters.revision : writer.commit(), lease.get().instances().size());
+    catalog.ending(lease.get(), Change.Cause.DEREGISTERED);
+    writer.endLease(lease.get(), Change.Cause.DEREGISTERED);
+    return new Outcome.LeaseRevoked(writer.commitIfChanged(), lease.get().instances().size());
   }
 
   private Optional<Outcome> refusal(Instance instance, @Nullable RegisteredInstance live) {

@@ -41,6 +41,7 @@ final class RegistryState {
         leases.size(),
         sessions.size(),
         counters.wallMillis,
-        counters.featureLevel);
+        counters.featureLevel,
+        counters.foundingLevel);
   }
 }

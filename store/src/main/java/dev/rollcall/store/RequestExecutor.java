@@ -49,7 +49,8 @@ final class RequestExecutor {
       KeyApplier keys,
       FeatureLevelApplier levels,
       CompactionApplier compaction,
-      AccessApplier access) {}
+      AccessApplier access,
+      CatalogApplier catalog) {}
 
   /**
    * Advances the replicated clock, and ends the overrides, drains and sessions whose deadline has
@@ -133,6 +134,9 @@ final class RequestExecutor {
       case Command.DeleteKeys delete -> appliers.keys().apply(delete);
       case Command.Transact transact -> appliers.keys().apply(transact);
       case Command.CompactChanges compact -> appliers.compaction().apply(compact);
+      case Command.AnnounceCompaction announce -> appliers.compaction().apply(announce);
+      case Command.PutHost put -> appliers.catalog().apply(put);
+      case Command.RemoveHost remove -> appliers.catalog().apply(remove);
       case Command.OpenSession() -> openSession();
       case Command.EditAccess(var edit) -> appliers.access().apply(edit);
     };

@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class RevisionWriter {
   private static final byte[] NO_ROW = {};
 
+  /**
+   * Once clients choose lease ids, the registry assigns ids above this one. Clients choose small
+   * numbers or random ones, and the client of an ended lease must not renew that of another.
+   */
+  private static final long CHOSEN_IDS_END = 1L << 48;
+
   private final Counters counters;
   private final InstanceTable instances;
   private final LeaseTable leases;
@@ -74,23 +80,31 @@ final class RevisionWriter {
    * has neither instances nor keys left.
    */
   Lease createLease(long ttlMillis, String foldedNamespace, List<InstanceKey> keys) {
-    return createLease(ttlMillis, foldedNamespace, true, keys);
+    return add(new Lease(nextLeaseId(), ttlMillis, foldedNamespace, true, keys));
   }
 
-  /** Creates a lease without instances. This creates no revision. */
-  Lease grantLease(long ttlMillis, String foldedNamespace) {
-    return createLease(ttlMillis, foldedNamespace, false, List.of());
+  /**
+   * Creates a lease without instances. This creates no revision.
+   *
+   * @param chosenId an id that no lease has; 0 for the next one
+   */
+  Lease grantLease(long ttlMillis, String foldedNamespace, long chosenId) {
+    if (chosenId != 0) {
+      counters.lastLeaseId = Math.max(counters.lastLeaseId, CHOSEN_IDS_END);
+    }
+    long id = chosenId == 0 ? nextLeaseId() : chosenId;
+    return add(new Lease(id, ttlMillis, foldedNamespace, false, List.of()));
   }
 
-  private Lease createLease(
-      long ttlMillis,
-      String foldedNamespace,
-      boolean endsWithLastInstance,
-      List<InstanceKey> keys) {
-    counters.lastLeaseId++;
-    var lease =
-        new Lease(counters.lastLeaseId, ttlMillis, foldedNamespace, endsWithLastInstance, keys)
-            .withOwner(counters.caller);
+  private long nextLeaseId() {
+    do {
+      counters.lastLeaseId++;
+    } while (leases.contains(counters.lastLeaseId));
+    return counters.lastLeaseId;
+  }
+
+  private Lease add(Lease created) {
+    var lease = created.withOwner(counters.caller);
     leases.put(lease);
     rows.putLease(lease);
     leasesCreated.add(lease.id());
@@ -209,13 +223,8 @@ final class RevisionWriter {
     }
   }
 
-  /**
-   * Ends a lease, with its instances and keys.
-   *
-   * @return the number of removed instances and keys; if it is 0, there is no revision to {@link
-   *     #commit}
-   */
-  int endLease(Lease lease, Change.Cause cause) {
+  /** Ends a lease, with its instances and keys. An empty one creates no revision. */
+  void endLease(Lease lease, Change.Cause cause) {
     for (var key : lease.instances()) {
       var live = instances.live(key);
       if (live == null) {
@@ -235,7 +244,11 @@ final class RevisionWriter {
     }
     leases.remove(lease.id());
     leaseEnded(lease.id());
-    return lease.instances().size() + keyNames.size();
+  }
+
+  /** Ends the revision if it has changes; returns the revision of the registry. */
+  long commitIfChanged() {
+    return changes.isEmpty() ? counters.revision : commit();
   }
 
   /** Ends the revision, and writes its row to the change log. */

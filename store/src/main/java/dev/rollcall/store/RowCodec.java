@@ -62,6 +62,7 @@ public final class RowCodec {
             .setLastSessionId(counters.lastSessionId)
             .setWallMillis(counters.wallMillis)
             .setCompactRevision(counters.compactRevision)
+            .setAnnouncedCompaction(counters.announcedCompaction)
             .setDigest(ByteString.copyFrom(counters.digest.bytes()))
             .build());
   }
@@ -83,6 +84,7 @@ public final class RowCodec {
     counters.lastApplied = message.getLastApplied();
     counters.revision = message.getRevision();
     counters.compactRevision = message.getCompactRevision();
+    counters.announcedCompaction = message.getAnnouncedCompaction();
     counters.lastLeaseId = message.getLastLeaseId();
     counters.lastSessionId = message.getLastSessionId();
     counters.wallMillis = message.getWallMillis();
@@ -90,8 +92,13 @@ public final class RowCodec {
     return counters;
   }
 
-  static byte[] encodeFeatureLevel(int level) {
-    return ProtoBytes.of(FeatureLevelRow.newBuilder().setLevel(level).build());
+  static byte[] encodeFeatureLevel(int level, int foundingLevel) {
+    return ProtoBytes.of(
+        FeatureLevelRow.newBuilder().setLevel(level).setFoundingLevel(foundingLevel).build());
+  }
+
+  static int foundingLevel(byte[] row) {
+    return parse(FeatureLevelRow.parser(), row).getFoundingLevel();
   }
 
   static int featureLevel(byte[] row) {

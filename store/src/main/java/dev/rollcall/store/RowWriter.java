@@ -103,8 +103,8 @@ final class RowWriter {
     delete(RowKeys.token(id));
   }
 
-  void putFeatureLevel(int level) {
-    put(RowKeys.featureLevel(), RowCodec.encodeFeatureLevel(level));
+  void putFeatureLevel(int level, int foundingLevel) {
+    put(RowKeys.featureLevel(), RowCodec.encodeFeatureLevel(level, foundingLevel));
   }
 
   void putKey(KeyEntry entry, byte[] row) {

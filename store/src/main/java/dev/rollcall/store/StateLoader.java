@@ -66,7 +66,9 @@ final class StateLoader {
    */
   static Counters requireKnown(OrderedStore rows, Features features) {
     var counters = counters(rows.get(RowKeys.meta()));
-    counters.featureLevel = featureLevel(rows.get(RowKeys.featureLevel()));
+    var levels = rows.get(RowKeys.featureLevel());
+    counters.featureLevel = featureLevel(levels);
+    counters.foundingLevel = levels.map(RowCodec::foundingLevel).orElse(0);
     features.requireKnown("the state up to entry " + counters.lastApplied, counters.featureLevel);
     return counters;
   }

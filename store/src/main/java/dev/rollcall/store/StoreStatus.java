@@ -16,6 +16,8 @@ import dev.rollcall.store.command.Features;
  * @param sessions number of open sessions
  * @param wallMillis the replicated clock: the highest timestamp of an entry, 0 before the first
  * @param featureLevel feature level of the cluster; see {@link Features}
+ * @param foundingLevel feature level with which the cluster began; 0 if that was below {@link
+ *     Features#HOSTS_LEVEL}
  */
 public record StoreStatus(
     long lastApplied,
@@ -26,4 +28,5 @@ public record StoreStatus(
     int leases,
     int sessions,
     long wallMillis,
-    int featureLevel) {}
+    int featureLevel,
+    int foundingLevel) {}

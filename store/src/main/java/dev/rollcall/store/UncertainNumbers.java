@@ -22,10 +22,12 @@ import java.util.function.BiConsumer;
 final class UncertainNumbers {
   private final OrderedStore rows;
   private final Counters certain;
+  private final Counters last;
   private final Counters start;
   private final List<Operation> operations = new ArrayList<>();
 
-  private UncertainNumbers(OrderedStore rows, Counters certain, Counters start) {
+  private UncertainNumbers(OrderedStore rows, Counters certain, Counters last, Counters start) {
+    this.last = last;
     this.rows = rows;
     this.certain = certain;
     this.start = start;
@@ -53,7 +55,7 @@ final class UncertainNumbers {
       return List.of();
     }
     var last = RowCodec.counters(rows.get(RowKeys.meta()).orElseThrow());
-    var numbers = new UncertainNumbers(rows, RowCodec.counters(mark.get()), counters);
+    var numbers = new UncertainNumbers(rows, RowCodec.counters(mark.get()), last, counters);
     if (last.lastApplied > numbers.certain.lastApplied) {
       numbers.replaceInInstances();
       numbers.replaceInSpecs();
@@ -72,8 +74,11 @@ final class UncertainNumbers {
     return old > certain.revision ? start.revision + (old - certain.revision) : old;
   }
 
+  /** Ids above the last assigned one were chosen by clients, and stay. */
   private long leaseId(long old) {
-    return old > certain.lastLeaseId ? start.lastLeaseId + (old - certain.lastLeaseId) : old;
+    return old > certain.lastLeaseId && old <= last.lastLeaseId
+        ? start.lastLeaseId + (old - certain.lastLeaseId)
+        : old;
   }
 
   private void replaceInInstances() {
@@ -133,7 +138,7 @@ final class UncertainNumbers {
         RowKeys.LEASES,
         (key, value) -> {
           long old = RowKeys.number(key, 1);
-          if (old > certain.lastLeaseId) {
+          if (leaseId(old) != old) {
             operations.add(new Operation.Delete(key));
             operations.add(new Operation.Put(RowKeys.lease(leaseId(old)), value));
           }

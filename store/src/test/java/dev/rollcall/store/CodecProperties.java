@@ -240,7 +240,9 @@ class CodecProperties {
       case 3 ->
           new Command.ExpireLeases(
               LongStream.range(0, random.nextInt(500)).map(i -> i * i).boxed().toList());
-      case 4 -> new Command.GrantLease("shop", 1_000 + random.nextLong(86_399_001));
+      case 4 ->
+          new Command.GrantLease(
+              "shop", 1_000 + random.nextLong(9_000_000_000L), random.nextInt(2));
       case 5 -> new Command.RevokeLease(1 + random.nextLong(Long.MAX_VALUE - 1));
       case 6 -> lifecycle(random, instances);
       case 7 ->
@@ -258,8 +260,13 @@ class CodecProperties {
       case 13 -> new Command.ReleaseGuard("shop", random.nextBoolean() ? "" : "ann");
       case 14 -> new Command.SuspectLeases(List.of(1L, 1 + random.nextLong(1L << 60)));
       case 15 -> new Command.TrustLeases(List.of(1L, 1 + random.nextLong(1L << 60)));
-      case 16 -> new Command.RaiseFeatureLevel(1 + random.nextInt(Integer.MAX_VALUE));
-      case 17, 18, 19 -> new RandomKeys(random, 1_000, 1_000).next("shop");
+      case 16 ->
+          random.nextBoolean()
+              ? new Command.AnnounceCompaction(random.nextLong())
+              : new Command.RaiseFeatureLevel(
+                  1 + random.nextInt(Integer.MAX_VALUE), random.nextBoolean());
+      case 17, 18 -> new RandomKeys(random, 1_000, 1_000).next("shop");
+      case 19 -> new RandomHosts(random, () -> 1 + random.nextLong(1_000)).next("shop");
       case 20 -> new Command.CompactChanges(1 + random.nextLong(Long.MAX_VALUE - 1));
       case 21 -> new RandomAccess(random).next(random.nextLong(1L << 40));
       default -> new Command.OpenSession();
@@ -354,6 +361,11 @@ class CodecProperties {
         new Outcome.TooManyRules(revision),
         new Outcome.AccessOutdated(revision, number),
         new Outcome.SessionOpened(revision, number),
+        new Outcome.LeaseExists(revision, number),
+        new Outcome.CompactionAnnounced(revision, random.nextBoolean()),
+        new Outcome.HostEdited(revision, random.nextBoolean()),
+        new Outcome.HostInUse(revision),
+        new Outcome.HostFull(revision),
         new Outcome.Nothing(revision),
         new Outcome.InstanceNotFound(revision, instances.key()),
         new Outcome.LeaseNotFound(revision, number),

@@ -26,6 +26,8 @@ import dev.rollcall.store.instance.ServiceSpec;
 import dev.rollcall.store.instance.Status;
 import dev.rollcall.store.kv.Compare;
 import dev.rollcall.store.kv.KeyOperation;
+import dev.rollcall.v1.CheckStatus;
+import dev.rollcall.v1.RemoveHostRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +120,22 @@ class CommandBytesTest {
           new Command.EditAccess(new AccessEdit.SetMode(AccessMode.ENFORCE)),
           new Command.EditAccess(new AccessEdit.LogIn(TOKEN, "10.0.0.7", VALUE)),
           new Command.EditAccess(
-              new AccessEdit.AddAdministrator(TOKEN, List.of(Grant.of(Right.ADMIN)))));
+              new AccessEdit.AddAdministrator(TOKEN, List.of(Grant.of(Right.ADMIN)))),
+          new Command.RaiseFeatureLevel(6, true),
+          new Command.GrantLease("etcd", 604_800_000, 77),
+          new Command.AnnounceCompaction(5),
+          new Command.PutHost(
+              CatalogTest.host(9)
+                  .addServices(CatalogTest.service("a", CheckStatus.CHECK_STATUS_WARNING))
+                  .setComplete(true)
+                  .setUnchangedSinceRevision(4)
+                  .build()),
+          new Command.RemoveHost(
+              RemoveHostRequest.newBuilder()
+                  .setName("web-1")
+                  .setSilentSinceMillis(7)
+                  .setLostServiceId("a")
+                  .build()));
 
   /** Members of all versions read the same log, so existing lines of the file must not change. */
   @Test

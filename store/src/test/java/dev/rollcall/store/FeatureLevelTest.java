@@ -35,6 +35,27 @@ class FeatureLevelTest {
   }
 
   @Test
+  void foundingLevelIsKeptFromLevelSixOn() {
+    registry.apply(new Command.RaiseFeatureLevel(6, true));
+    registry.reopen();
+    assertThat(registry.store.status().foundingLevel()).isEqualTo(6);
+
+    var upgraded = new StoreUnderTest();
+    upgraded.apply(new Command.RaiseFeatureLevel(5, true));
+    upgraded.apply(new Command.RaiseFeatureLevel(6, true));
+    assertThat(upgraded.store.status().foundingLevel()).isZero();
+  }
+
+  /** Older members do not read the flag. */
+  @Test
+  void foundingAtAnOlderLevelHasTheDigestOfARaise() {
+    var older = new StoreUnderTest(LaterVersion.supporting(5));
+    older.apply(new Command.RaiseFeatureLevel(5));
+    registry.apply(new Command.RaiseFeatureLevel(5, true));
+    assertThat(registry.store.status().digest()).isEqualTo(older.store.status().digest());
+  }
+
+  @Test
   void commandAboveTheLevelIsRefusedAndNotExecuted() {
     assertThat(registry.apply(GRANT)).isEqualTo(new Outcome.FeatureLevelTooLow(0, 2, 1));
     assertThat(registry.store.status().leases()).isZero();

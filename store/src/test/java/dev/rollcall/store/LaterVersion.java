@@ -16,7 +16,7 @@ public final class LaterVersion {
         level,
         command ->
             command instanceof Command.GrantLease && level > Features.FIRST_LEVEL
-                ? 2
+                ? Math.max(2, Math.min(level, CommandRules.of(command).featureLevel()))
                 : CommandRules.of(command).featureLevel());
   }
 }

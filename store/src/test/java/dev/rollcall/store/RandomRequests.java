@@ -12,6 +12,7 @@ import dev.rollcall.store.instance.LoadBalancing;
 import dev.rollcall.store.instance.ServiceKey;
 import dev.rollcall.store.instance.ServiceSpec;
 import dev.rollcall.store.instance.Status;
+import dev.rollcall.store.lease.Lease;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -86,16 +87,14 @@ public final class RandomRequests {
   }
 
   private Command command() {
-    return switch (random.nextInt(35)) {
+    return switch (random.nextInt(38)) {
       case 0, 1, 2, 3, 4 -> register();
       case 5, 6 -> update();
       case 7, 8 -> new Command.Deregister(key(), random.nextInt(6));
       case 9, 10 ->
           new Command.ExpireLeases(
               random.longs(1 + random.nextInt(3), 1, 2 + index / 3).boxed().toList());
-      case 11 ->
-          new Command.GrantLease(
-              random.nextBoolean() ? "shop" : "default", 1_000 + random.nextInt(3));
+      case 11 -> grant();
       case 12 -> new Command.RevokeLease(1 + random.nextLong(1 + index / 3));
       case 13 -> setLifecycle();
       case 14 ->
@@ -126,14 +125,26 @@ public final class RandomRequests {
               : new Command.ReleaseGuard(namespace(), "ann");
       case 21, 22 -> new Command.SuspectLeases(leases());
       case 23 -> new Command.TrustLeases(leases());
-      case 24 -> new Command.RaiseFeatureLevel(1 + random.nextInt(5));
+      case 24 -> new Command.RaiseFeatureLevel(1 + random.nextInt(6), random.nextBoolean());
       case 25, 26, 27, 28, 29, 30 ->
           new RandomKeys(random, 1 + index / 3, 1 + index / 2)
               .next(random.nextInt(3) == 0 ? "etcd" : namespace());
-      case 31 -> new Command.CompactChanges(1 + random.nextLong(1 + index));
+      case 31 ->
+          random.nextInt(4) == 0
+              ? new Command.AnnounceCompaction(random.nextLong(1 + index))
+              : new Command.CompactChanges(1 + random.nextLong(1 + index));
       case 32, 33 -> new RandomAccess(random).next(wallMillis);
+      case 35, 36, 37 ->
+          new RandomHosts(random, () -> 1 + random.nextLong(1 + index / 3)).next(namespace());
       default -> new Command.OpenSession();
     };
+  }
+
+  /** Few ids are chosen: after that, the assigned ids are beyond those of the other commands. */
+  private Command grant() {
+    long ttlMillis = random.nextInt(8) == 0 ? Lease.TTL_MILLIS_MAX : 1_000 + random.nextInt(3);
+    long chosenId = random.nextInt(8) == 0 ? 1 + random.nextLong(1 + index / 3) : 0;
+    return new Command.GrantLease(namespace(), ttlMillis, chosenId);
   }
 
   private String namespace() {

@@ -141,7 +141,7 @@ public final class StoreFuzzTest implements FuzzTargets {
         }
         case 5 -> {
           int level = RowCodec.featureLevel(row);
-          requireEqual(level, RowCodec.featureLevel(RowCodec.encodeFeatureLevel(level)));
+          requireEqual(level, RowCodec.featureLevel(RowCodec.encodeFeatureLevel(level, 0)));
         }
         case 6 -> {
           var key = RowCodec.key(row);
@@ -177,7 +177,7 @@ public final class StoreFuzzTest implements FuzzTargets {
             RowCodec.encode(
                 new RandomInstances(Seeds.generator(3)).key(),
                 CodecProperties.override(Seeds.generator(3)))),
-        of(5, RowCodec.encodeFeatureLevel(2)),
+        of(5, RowCodec.encodeFeatureLevel(2, 0)),
         of(
             6,
             RowCodec.encode(

@@ -186,7 +186,7 @@ public final class KeyValues {
    * Deletes all keys that begin with the prefix, at one revision.
    *
    * @param prefix prefix of the keys; empty for all keys of the namespace
-   * @throws RegistryException.Refused with TOO_MANY_KEYS when there are more than 1,000 keys
+   * @throws RegistryException.Refused with TOO_MANY_KEYS when they exceed the limits of a request
    */
   public KeysDeleted deletePrefix(String prefix) {
     return delete(prefix, true, OptionalLong.empty());

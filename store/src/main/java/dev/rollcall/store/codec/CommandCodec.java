@@ -1,11 +1,13 @@
 package dev.rollcall.store.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.rollcall.storage.v1.AnnounceCompactionCommand;
 import dev.rollcall.storage.v1.Asker;
 import dev.rollcall.storage.v1.CommandRecord;
 import dev.rollcall.storage.v1.CompactChangesCommand;
 import dev.rollcall.storage.v1.EngageGuardCommand;
 import dev.rollcall.storage.v1.ExpireLeasesCommand;
+import dev.rollcall.storage.v1.GrantChosenLeaseCommand;
 import dev.rollcall.storage.v1.PassDeadlinesCommand;
 import dev.rollcall.storage.v1.SuspectLeasesCommand;
 import dev.rollcall.storage.v1.TrustLeasesCommand;
@@ -77,9 +79,7 @@ public final class CommandCodec {
       case Command.ExpireLeases expire ->
           builder.setExpireLeases(
               ExpireLeasesCommand.newBuilder().addAllLeaseIds(expire.leaseIds()));
-      case Command.GrantLease(var foldedNamespace, long ttlMillis) ->
-          builder.setGrantLease(
-              GrantLeaseRequest.newBuilder().setNamespace(foldedNamespace).setTtlMillis(ttlMillis));
+      case Command.GrantLease grant -> setGrant(builder, grant);
       case Command.RevokeLease(long leaseId) ->
           builder.setRevokeLease(RevokeLeaseRequest.newBuilder().setLeaseId(leaseId));
       case Command.SetLifecycle set -> builder.setSetLifecycle(toMessage(set));
@@ -101,8 +101,13 @@ public final class CommandCodec {
           builder.setPassDeadlines(PassDeadlinesCommand.getDefaultInstance());
       case Command.CompactChanges(long revision) ->
           builder.setCompactChanges(CompactChangesCommand.newBuilder().setRevision(revision));
-      case Command.RaiseFeatureLevel(int level) ->
-          builder.setRaiseFeatureLevel(RaiseFeatureLevelRequest.newBuilder().setLevel(level));
+      case Command.AnnounceCompaction(long revision) ->
+          builder.setAnnounceCompaction(
+              AnnounceCompactionCommand.newBuilder().setRevision(revision));
+      case Command.RaiseFeatureLevel(int level, boolean isFounding) ->
+          builder
+              .setRaiseFeatureLevel(RaiseFeatureLevelRequest.newBuilder().setLevel(level))
+              .setFounding(isFounding);
       case Command.PutKey put ->
           builder
               .setPutKey(KeyCommandCodec.toMessage(put))
@@ -112,6 +117,8 @@ public final class CommandCodec {
           builder
               .setTransact(KeyCommandCodec.toMessage(transact))
               .setEqualPutIsChange(transact.putOfSameValueCreatesRevision());
+      case Command.PutHost(var message) -> builder.setPutHost(message);
+      case Command.RemoveHost(var message) -> builder.setRemoveHost(message);
       case Command.OpenSession() -> builder.setOpenSession(OpenSessionRequest.getDefaultInstance());
       case Command.EditAccess(var edit) -> builder.setEditAccess(AccessCodec.toMessage(edit));
     }
@@ -159,6 +166,7 @@ public final class CommandCodec {
       case DEREGISTER -> fromMessage(message.getDeregister());
       case EXPIRE_LEASES -> new Command.ExpireLeases(message.getExpireLeases().getLeaseIdsList());
       case GRANT_LEASE -> fromMessage(message.getGrantLease());
+      case GRANT_CHOSEN_LEASE -> fromMessage(message.getGrantChosenLease());
       case REVOKE_LEASE -> fromMessage(message.getRevokeLease());
       case SET_LIFECYCLE -> fromMessage(message.getSetLifecycle());
       case SET_OVERRIDE -> fromMessage(message.getSetOverride());
@@ -174,12 +182,17 @@ public final class CommandCodec {
       case COMPACT_CHANGES -> new Command.CompactChanges(message.getCompactChanges().getRevision());
       case PASS_DEADLINES -> new Command.PassDeadlines();
       case RAISE_FEATURE_LEVEL ->
-          new Command.RaiseFeatureLevel(message.getRaiseFeatureLevel().getLevel());
+          new Command.RaiseFeatureLevel(
+              message.getRaiseFeatureLevel().getLevel(), message.getFounding());
+      case ANNOUNCE_COMPACTION ->
+          new Command.AnnounceCompaction(message.getAnnounceCompaction().getRevision());
       case PUT_KEY ->
           KeyCommandCodec.fromMessage(message.getPutKey(), message.getEqualPutIsChange());
       case DELETE_KEYS -> KeyCommandCodec.fromMessage(message.getDeleteKeys());
       case TRANSACT ->
           KeyCommandCodec.fromMessage(message.getTransact(), message.getEqualPutIsChange());
+      case PUT_HOST -> new Command.PutHost(message.getPutHost());
+      case REMOVE_HOST -> new Command.RemoveHost(message.getRemoveHost());
       case OPEN_SESSION -> new Command.OpenSession();
       case EDIT_ACCESS -> new Command.EditAccess(AccessCodec.fromMessage(message.getEditAccess()));
       case COMMAND_NOT_SET ->
@@ -220,6 +233,26 @@ public final class CommandCodec {
   static Command fromMessage(DeregisterRequest message) {
     return new Command.Deregister(
         InstanceCodec.fromMessage(message.getKey()), message.getIncarnation());
+  }
+
+  private static void setGrant(CommandRecord.Builder entry, Command.GrantLease grant) {
+    if (grant.chosenId() == 0) {
+      entry.setGrantLease(
+          GrantLeaseRequest.newBuilder()
+              .setNamespace(grant.foldedNamespace())
+              .setTtlMillis(grant.ttlMillis()));
+    } else {
+      entry.setGrantChosenLease(
+          GrantChosenLeaseCommand.newBuilder()
+              .setNamespace(grant.foldedNamespace())
+              .setTtlMillis(grant.ttlMillis())
+              .setLeaseId(grant.chosenId()));
+    }
+  }
+
+  private static Command fromMessage(GrantChosenLeaseCommand message) {
+    return new Command.GrantLease(
+        message.getNamespace(), message.getTtlMillis(), message.getLeaseId());
   }
 
   static Command fromMessage(GrantLeaseRequest message) {

@@ -56,6 +56,11 @@ public final class OutcomeCodec {
           builder.setFeatureLevelTooLow(
               FeatureLevelTooLowOutcome.newBuilder().setNeeded(o.needed()).setAgreed(o.agreed()));
       case Outcome.ChangesCompacted o -> builder.setChangesCompacted(o.compactRevision());
+      case Outcome.CompactionAnnounced o -> builder.setCompactionAnnounced(o.isNew());
+      case Outcome.LeaseExists o -> builder.setLeaseExists(o.leaseId());
+      case Outcome.HostEdited o -> builder.setHostEdited(o.isChanged());
+      case Outcome.HostInUse o -> builder.setHostInUse(EmptyOutcome.getDefaultInstance());
+      case Outcome.HostFull o -> builder.setHostFull(EmptyOutcome.getDefaultInstance());
       case Outcome.SessionOpened o -> builder.setSessionOpened(o.sessionId());
       case Outcome.AccessEdited o -> builder.setAccessEdited(o.isChanged());
       case Outcome.LastAdministrator o ->
@@ -143,6 +148,12 @@ public final class OutcomeCodec {
       case FEATURE_LEVEL_TOO_LOW -> tooLow(revision, message.getFeatureLevelTooLow());
       case CHANGES_COMPACTED ->
           new Outcome.ChangesCompacted(revision, message.getChangesCompacted());
+      case COMPACTION_ANNOUNCED ->
+          new Outcome.CompactionAnnounced(revision, message.getCompactionAnnounced());
+      case LEASE_EXISTS -> new Outcome.LeaseExists(revision, message.getLeaseExists());
+      case HOST_EDITED -> new Outcome.HostEdited(revision, message.getHostEdited());
+      case HOST_IN_USE -> new Outcome.HostInUse(revision);
+      case HOST_FULL -> new Outcome.HostFull(revision);
       case SESSION_OPENED -> new Outcome.SessionOpened(revision, message.getSessionOpened());
       case ACCESS_EDITED -> new Outcome.AccessEdited(revision, message.getAccessEdited());
       case LAST_ADMINISTRATOR -> new Outcome.LastAdministrator(revision);

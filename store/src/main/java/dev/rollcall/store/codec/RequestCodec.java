@@ -1,5 +1,9 @@
 package dev.rollcall.store.codec;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import dev.rollcall.storage.v1.UpdateCommand;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Request;
@@ -7,15 +11,20 @@ import dev.rollcall.store.filter.Filter;
 import dev.rollcall.store.instance.InstanceCodec;
 import dev.rollcall.store.instance.InvalidRequest;
 import dev.rollcall.store.instance.InvalidRequest.Rule;
+import dev.rollcall.store.kv.KeyLimits;
+import dev.rollcall.store.kv.KeyRules;
+import dev.rollcall.store.lease.Lease;
 import dev.rollcall.v1.ClearOverrideRequest;
 import dev.rollcall.v1.DeleteKeysRequest;
 import dev.rollcall.v1.DeleteServiceSpecRequest;
 import dev.rollcall.v1.DeregisterRequest;
 import dev.rollcall.v1.GrantLeaseRequest;
+import dev.rollcall.v1.PutHostRequest;
 import dev.rollcall.v1.PutKeyRequest;
 import dev.rollcall.v1.PutServiceSpecRequest;
 import dev.rollcall.v1.RegisterRequest;
 import dev.rollcall.v1.ReleaseGuardRequest;
+import dev.rollcall.v1.RemoveHostRequest;
 import dev.rollcall.v1.RevokeLeaseRequest;
 import dev.rollcall.v1.SetLifecycleRequest;
 import dev.rollcall.v1.SetOverrideRequest;
@@ -61,6 +70,27 @@ public final class RequestCodec {
         repeat(message.getSessionId(), message.getSequence(), message.getLowestUnacknowledged()));
   }
 
+  /**
+   * Converts a request to record a host. Fields of later versions are dropped: the catalog would
+   * store them, and members that know them would apply the command differently.
+   */
+  public static Request fromMessage(PutHostRequest message) {
+    return Request.of(new Command.PutHost(withKnownFields(PutHostRequest.parser(), message)));
+  }
+
+  /** Converts a request to remove a host. */
+  public static Request fromMessage(RemoveHostRequest message) {
+    return Request.of(new Command.RemoveHost(withKnownFields(RemoveHostRequest.parser(), message)));
+  }
+
+  private static <M extends Message> M withKnownFields(Parser<M> parser, M message) {
+    try {
+      return DiscardUnknownFieldsParser.wrap(parser).parseFrom(message.toByteString());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("a message cannot be read from its own bytes", e);
+    }
+  }
+
   /** Converts a request to remove an instance. */
   public static Request fromMessage(DeregisterRequest message) {
     return Request.of(CommandCodec.fromMessage(message));
@@ -68,6 +98,7 @@ public final class RequestCodec {
 
   /** Converts a request to create a lease without instances. */
   public static Request fromMessage(GrantLeaseRequest message) {
+    Lease.requireTtl(message.getTtlMillis());
     return new Request(
         CommandCodec.fromMessage(message),
         repeat(message.getSessionId(), message.getSequence(), message.getLowestUnacknowledged()));
@@ -117,6 +148,7 @@ public final class RequestCodec {
 
   /** Converts a request to set a key. */
   public static Request fromMessage(PutKeyRequest message) {
+    KeyRules.requireValue(message.getValue());
     return new Request(KeyCommandCodec.fromMessage(message, false), repeat(message.getWriteId()));
   }
 
@@ -127,7 +159,13 @@ public final class RequestCodec {
 
   /** Converts a request for a transaction. */
   public static Request fromMessage(TransactRequest message) {
+    Command.Transact.requireLengths(
+        KeyLimits.FIRST,
+        message.getComparesList(),
+        message.getSuccessList(),
+        message.getFailureList());
     var transact = KeyCommandCodec.fromMessage(message, false);
+    transact.values().forEach(KeyRules::requireValue);
     var repeat = repeat(message.getWriteId());
     // A transaction that only reads can be repeated without a session, and its outcome, with all
     // keys that it read, is not stored.

@@ -13,10 +13,14 @@ import dev.rollcall.store.instance.ServiceSpec;
 import dev.rollcall.store.instance.Status;
 import dev.rollcall.store.instance.StatusOverride;
 import dev.rollcall.store.kv.Compare;
+import dev.rollcall.store.kv.KeyLimits;
 import dev.rollcall.store.kv.KeyOperation;
 import dev.rollcall.store.kv.KeyRules;
 import dev.rollcall.store.lease.Guard;
 import dev.rollcall.store.lease.Lease;
+import dev.rollcall.v1.PutHostRequest;
+import dev.rollcall.v1.RemoveHostRequest;
+import dev.rollcall.wire.HostRules;
 import dev.rollcall.wire.InstanceRules;
 import java.util.HashSet;
 import java.util.List;
@@ -138,12 +142,21 @@ public sealed interface Command {
    * Creates a lease without instances.
    *
    * @param foldedNamespace namespace of the lease's instances and keys; converted to lower case
-   * @param ttlMillis 1,000 to 86,400,000
+   * @param ttlMillis 1,000 to {@link Lease#TTL_MILLIS_MAX}
+   * @param chosenId id that the client has chosen; 0 if the registry assigns one
    */
-  record GrantLease(String foldedNamespace, long ttlMillis) implements Command {
+  record GrantLease(String foldedNamespace, long ttlMillis, long chosenId) implements Command {
+    /** Creates a lease whose id the registry assigns. */
+    public GrantLease(String foldedNamespace, long ttlMillis) {
+      this(foldedNamespace, ttlMillis, 0);
+    }
+
     public GrantLease {
       foldedNamespace = ServiceKey.foldedNamespace(foldedNamespace);
-      Lease.requireTtl(ttlMillis);
+      Lease.requireGrantableTtl(ttlMillis);
+      if (chosenId != 0) {
+        requireLeaseId(chosenId);
+      }
     }
   }
 
@@ -294,8 +307,14 @@ public sealed interface Command {
    * command after it has checked that the software of every member supports the level.
    *
    * @param level 1 or more; see {@link Features}
+   * @param isFounding whether the cluster is new, and begins with this level
    */
-  record RaiseFeatureLevel(int level) implements LeaderCommand {
+  record RaiseFeatureLevel(int level, boolean isFounding) implements LeaderCommand {
+    /** Creates an operator's raise. */
+    public RaiseFeatureLevel(int level) {
+      this(level, false);
+    }
+
     public RaiseFeatureLevel {
       if (level < Features.FIRST_LEVEL) {
         throw new InvalidRequest(Rule.OTHER, "feature levels begin with 1, not " + level);
@@ -333,7 +352,7 @@ public sealed interface Command {
     public PutKey {
       foldedNamespace = ServiceKey.foldedNamespace(foldedNamespace);
       KeyRules.requireKey(key);
-      KeyRules.requireValue(value);
+      KeyRules.requireStorable(value);
       if (leaseId != 0) {
         requireLeaseId(leaseId);
       }
@@ -369,9 +388,9 @@ public sealed interface Command {
    * Executes one of two lists of operations on keys, depending on conditions, atomically.
    *
    * @param foldedNamespace namespace of all keys; converted to lower case
-   * @param compares the conditions, up to 128
-   * @param success operations to execute if all conditions hold, in order, up to 128
-   * @param failure operations to execute if a condition does not hold, in order, up to 128
+   * @param compares the conditions; see {@link KeyLimits#operations} for the length of each list
+   * @param success operations to execute if all conditions hold, in order
+   * @param failure operations to execute if a condition does not hold, in order
    * @param putOfSameValueCreatesRevision see {@link CommandRules#putOfSameValueCreatesRevision}
    */
   record Transact(
@@ -381,7 +400,6 @@ public sealed interface Command {
       List<KeyOperation> failure,
       boolean putOfSameValueCreatesRevision)
       implements Command {
-    private static final int LENGTH_MAX = 128;
 
     /**
      * Creates a transaction whose puts change nothing if the key already has this value and lease.
@@ -399,9 +417,31 @@ public sealed interface Command {
       compares = List.copyOf(compares);
       success = List.copyOf(success);
       failure = List.copyOf(failure);
-      requireLength("compares", compares);
-      requireOperations("success", success);
-      requireOperations("failure", failure);
+      requireLengths(KeyLimits.RAISED, compares, success, failure);
+      requireDistinctPuts("success", success);
+      requireDistinctPuts("failure", failure);
+    }
+
+    /** The values that the transaction compares or sets. */
+    public Stream<ByteString> values() {
+      return Stream.concat(
+              compares.stream().map(Compare::target),
+              Stream.concat(success.stream(), failure.stream()))
+          .mapMulti((part, values) -> {
+            if (part instanceof Compare.Target.Value(var value)) {
+              values.accept(value);
+            } else if (part instanceof KeyOperation.Put put) {
+              values.accept(put.value());
+            }
+          });
+    }
+
+    /** Checks the lists of a transaction against these limits. */
+    public static void requireLengths(
+        KeyLimits limits, List<?> compares, List<?> success, List<?> failure) {
+      requireLength("compares", compares, limits);
+      requireLength("success", success, limits);
+      requireLength("failure", failure, limits);
     }
 
     /** Returns whether neither list of operations changes anything. */
@@ -410,8 +450,7 @@ public sealed interface Command {
           .allMatch(step -> step instanceof KeyOperation.Get || step instanceof KeyOperation.Range);
     }
 
-    private static void requireOperations(String what, List<KeyOperation> operations) {
-      requireLength(what, operations);
+    private static void requireDistinctPuts(String what, List<KeyOperation> operations) {
       var keys = new HashSet<String>();
       for (var operation : operations) {
         if (operation instanceof KeyOperation.Put put && !keys.add(put.key())) {
@@ -420,10 +459,12 @@ public sealed interface Command {
       }
     }
 
-    private static void requireLength(String what, List<?> list) {
-      if (list.size() > LENGTH_MAX) {
+    private static void requireLength(String what, List<?> list, KeyLimits limits) {
+      if (list.size() > limits.operations()) {
         throw new InvalidRequest(
-            Rule.OTHER, "a transaction has at most 128 " + what + ", not " + list.size());
+            Rule.OTHER,
+            "a transaction has at most %d %s, not %d"
+                .formatted(limits.operations(), what, list.size()));
       }
     }
   }
@@ -441,6 +482,36 @@ public sealed interface Command {
       if (revision < 1) {
         throw new InvalidRequest(Rule.OTHER, "revisions begin with 1, not " + revision);
       }
+    }
+  }
+
+  /**
+   * Records the highest revision below which clients need no history. Drops nothing.
+   *
+   * @param revision in the numbers of the client's protocol
+   */
+  record AnnounceCompaction(long revision) implements Command {}
+
+  /** Records a host, and describes instances on it. The namespace is converted to lower case. */
+  record PutHost(PutHostRequest request) implements Command {
+    public PutHost {
+      InvalidRequest.throwIf(HostRules.request(request));
+      var folded = request.toBuilder();
+      folded
+          .getHostBuilder()
+          .setNamespace(ServiceKey.foldedNamespace(request.getHost().getNamespace()));
+      request = folded.build();
+    }
+  }
+
+  /** Removes a host, or an instance that it has lost. The namespace is converted to lower case. */
+  record RemoveHost(RemoveHostRequest request) implements Command {
+    public RemoveHost {
+      InvalidRequest.throwIf(HostRules.name(request.getName()));
+      request =
+          request.toBuilder()
+              .setNamespace(ServiceKey.foldedNamespace(request.getNamespace()))
+              .build();
     }
   }
 

@@ -1,7 +1,10 @@
 package dev.rollcall.store.command;
 
+import com.google.protobuf.ByteString;
 import dev.rollcall.store.access.AccessEdit;
+import dev.rollcall.store.kv.KeyLimits;
 import dev.rollcall.store.kv.KeyOperation;
+import dev.rollcall.wire.InstanceRules;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +48,9 @@ public record CommandRules(int featureLevel, Effect effect, boolean isRepeatable
       case Command.Deregister deregister ->
           deregister.incarnation() != 0 ? REMOVES_REPEATABLY : REMOVES;
       // The repeated command would create a second lease.
-      case Command.GrantLease grant -> ADDS;
+      case Command.GrantLease grant ->
+          ADDS.withRaisedLimitsIf(
+              grant.chosenId() != 0 || grant.ttlMillis() > InstanceRules.TTL_MILLIS_MAX);
       // The repeated command would not find the lease.
       case Command.RevokeLease revoke -> REMOVES;
       // The deadline depends on the timestamp of the entry, so the repeated command would move it.
@@ -55,11 +60,18 @@ public record CommandRules(int featureLevel, Effect effect, boolean isRepeatable
       case Command.ClearOverride clear -> CHANGES;
       case Command.PutServiceSpec put -> ADDS;
       case Command.DeleteServiceSpec delete -> CHANGES;
-      case Command.PutKey put -> ADDS;
+      case Command.PutKey put -> ADDS.withRaisedLimitsIf(isLarge(put.value()));
       case Command.DeleteKeys delete -> CHANGES;
-      case Command.Transact transact -> puts(transact) ? ADDS : CHANGES;
+      case Command.Transact transact ->
+          (puts(transact) ? ADDS : CHANGES).withRaisedLimitsIf(isLarge(transact));
+      case Command.AnnounceCompaction announce ->
+          new CommandRules(Features.HOSTS_LEVEL, Effect.CHANGES, false);
       // The guard may have been engaged again between two attempts.
       case Command.ReleaseGuard release -> CHANGES;
+      // A late repeat could replace a newer state of the checks, or remove a host that is back.
+      case Command.PutHost put -> new CommandRules(Features.HOSTS_LEVEL, Effect.ADDS, false);
+      case Command.RemoveHost remove ->
+          new CommandRules(Features.HOSTS_LEVEL, Effect.REMOVES, false);
       case Command.OpenSession open -> CHANGES;
       // The repeated command finds the rules as requested, and changes nothing.
       case Command.EditAccess(var edit) -> new CommandRules(level(edit), Effect.CHANGES, true);
@@ -85,6 +97,25 @@ public record CommandRules(int featureLevel, Effect effect, boolean isRepeatable
     return featureLevel == Features.PUT_REVISION_BY_NAMESPACE_LEVEL
         ? foldedNamespace.equals("etcd")
         : featureLevel > Features.PUT_REVISION_BY_NAMESPACE_LEVEL && isRequested;
+  }
+
+  /** Returns the limits of keys at a feature level. */
+  public static KeyLimits keyLimits(int featureLevel) {
+    return featureLevel >= Features.HOSTS_LEVEL ? KeyLimits.RAISED : KeyLimits.FIRST;
+  }
+
+  private CommandRules withRaisedLimitsIf(boolean exceedsFirstLimits) {
+    return exceedsFirstLimits ? new CommandRules(Features.HOSTS_LEVEL, effect, isRepeatable) : this;
+  }
+
+  private static boolean isLarge(ByteString value) {
+    return value.size() > KeyLimits.FIRST.valueBytes();
+  }
+
+  private static boolean isLarge(Command.Transact transact) {
+    return Stream.of(transact.compares(), transact.success(), transact.failure())
+            .anyMatch(list -> list.size() > KeyLimits.FIRST.operations())
+        || transact.values().anyMatch(CommandRules::isLarge);
   }
 
   private static int level(AccessEdit edit) {

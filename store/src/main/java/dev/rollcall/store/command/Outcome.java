@@ -107,6 +107,13 @@ public sealed interface Outcome {
    */
   record ChangesCompacted(long revision, long compactRevision) implements Outcome {}
 
+  /**
+   * The compaction was recorded.
+   *
+   * @param isNew whether its revision is higher than all that were announced before
+   */
+  record CompactionAnnounced(long revision, boolean isNew) implements Outcome {}
+
   /** The session was opened. */
   record SessionOpened(long revision, long sessionId) implements Outcome {}
 
@@ -163,6 +170,18 @@ public sealed interface Outcome {
 
   /** The lease does not exist. */
   record LeaseNotFound(long revision, long leaseId) implements Refused {}
+
+  /** The id that the client has chosen belongs to an existing lease. */
+  record LeaseExists(long revision, long leaseId) implements Refused {}
+
+  /** A host was recorded or removed, unless the catalog was as requested already. */
+  record HostEdited(long revision, boolean isChanged) implements Outcome {}
+
+  /** A live host of another machine or role has the name, or another host has the lease. */
+  record HostInUse(long revision) implements Refused {}
+
+  /** The descriptions on the host would exceed the limit in number or size. */
+  record HostFull(long revision) implements Refused {}
 
   /** The lease would have more instances than allowed. */
   record LeaseFull(long revision, long leaseId, int instancesMax) implements Refused {}

@@ -38,7 +38,7 @@ public record Compare(String key, Result result, Target target) {
     /** The value of the key, compared byte by byte. For a missing key, only NOT_EQUAL holds. */
     record Value(ByteString value) implements Target {
       public Value {
-        KeyRules.requireValue(value);
+        KeyRules.requireStorable(value);
       }
     }
   }

@@ -14,6 +14,7 @@ public final class KeyDraft {
   private final String foldedNamespace;
   private final long revision;
   private final boolean putOfSameValueCreatesRevision;
+  private final KeyLimits limits;
   private final List<KeyEdit> edits = new ArrayList<>();
   private KeyTree tree;
   private int keysDeleted;
@@ -22,7 +23,12 @@ public final class KeyDraft {
   private long bytesRead;
 
   KeyDraft(
-      KeyTree tree, String foldedNamespace, long revision, boolean putOfSameValueCreatesRevision) {
+      KeyTree tree,
+      String foldedNamespace,
+      long revision,
+      boolean putOfSameValueCreatesRevision,
+      KeyLimits limits) {
+    this.limits = limits;
     this.tree = tree;
     this.foldedNamespace = foldedNamespace;
     this.revision = revision;
@@ -83,7 +89,7 @@ public final class KeyDraft {
    * Deletes a key, or all keys with a prefix; returns their number. Stops when a limit is exceeded.
    */
   public int delete(String key, boolean isPrefix) {
-    var found = isPrefix ? page(key, KeyRules.DELETED_KEYS_MAX + 1).entries() : find(key);
+    var found = isPrefix ? page(key, limits.keys() + 1).entries() : find(key);
     for (var entry : found) {
       keysDeleted++;
       bytesDeleted += entry.bytes();
@@ -98,9 +104,9 @@ public final class KeyDraft {
 
   /** Returns whether the command exceeds a limit, and must be refused. */
   public boolean exceedsLimits() {
-    return keysDeleted > KeyRules.DELETED_KEYS_MAX
-        || bytesDeleted > KeyRules.DELETED_BYTES_MAX
-        || bytesRead > KeyRules.READ_BYTES_MAX;
+    return keysDeleted > limits.keys()
+        || bytesDeleted > limits.bytes()
+        || bytesRead > limits.readBytes();
   }
 
   /**
@@ -109,7 +115,7 @@ public final class KeyDraft {
    * older versions do not check it, and all members must reach the same state.
    */
   public boolean exceedsReplacementLimit() {
-    return bytesReplaced > KeyRules.REPLACED_BYTES_MAX;
+    return bytesReplaced > limits.bytes();
   }
 
   /** The edits to execute, in order. */
@@ -133,7 +139,7 @@ public final class KeyDraft {
 
   private KeyResult read(List<KeyEntry> entries, boolean hasMore) {
     for (var entry : entries) {
-      bytesRead += entry.bytes() + KeyRules.READ_KEY_BYTES;
+      bytesRead += KeyLimits.bytesToRead(entry);
     }
     return new KeyResult.Found(entries, hasMore);
   }

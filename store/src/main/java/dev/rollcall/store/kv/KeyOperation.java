@@ -40,7 +40,7 @@ public sealed interface KeyOperation {
   record Put(String key, ByteString value, long leaseId) implements KeyOperation {
     public Put {
       KeyRules.requireKey(key);
-      KeyRules.requireValue(value);
+      KeyRules.requireStorable(value);
       if (leaseId < 0) {
         throw new InvalidRequest(Rule.OTHER, "the lease id must not be negative: " + leaseId);
       }

@@ -9,32 +9,8 @@ public final class KeyRules {
   /** The maximum size of a key or a prefix, in bytes of UTF-8. */
   public static final int KEY_BYTES_MAX = 1_024;
 
-  /** The maximum size of a value. */
-  public static final int VALUE_BYTES_MAX = 512 << 10;
-
-  /** The maximum number of keys that one command deletes. */
-  public static final int DELETED_KEYS_MAX = 1_000;
-
-  /**
-   * The maximum total size of the keys and values that one command deletes, which limits the rows
-   * of the change log.
-   */
-  public static final int DELETED_BYTES_MAX = 4 << 20;
-
-  /**
-   * The maximum total size of the keys and values that one command replaces, which limits the rows
-   * of the change log.
-   */
-  public static final int REPLACED_BYTES_MAX = DELETED_BYTES_MAX;
-
-  /**
-   * The maximum total size of the keys and values that one transaction reads, with {@link
-   * #READ_KEY_BYTES} for each key.
-   */
-  public static final int READ_BYTES_MAX = 1 << 20;
-
-  /** The bytes counted for a key that is read, in addition to its name and value. */
-  static final int READ_KEY_BYTES = 64;
+  /** The maximum size of a value that a client sends, unless its protocol allows larger ones. */
+  public static final int VALUE_BYTES_MAX = KeyLimits.FIRST.valueBytes();
 
   private KeyRules() {}
 
@@ -60,12 +36,22 @@ public final class KeyRules {
     }
   }
 
-  /** Checks a value. */
+  /** Checks a value that a client sends; see {@link #VALUE_BYTES_MAX}. */
   public static void requireValue(ByteString value) {
-    if (value.size() > VALUE_BYTES_MAX) {
+    requireValue(value, KeyLimits.FIRST);
+  }
+
+  /** Checks the value of a command. */
+  public static void requireStorable(ByteString value) {
+    requireValue(value, KeyLimits.RAISED);
+  }
+
+  /** Checks a value against these limits. */
+  public static void requireValue(ByteString value, KeyLimits limits) {
+    int bytesMax = limits.valueBytes();
+    if (value.size() > bytesMax) {
       throw new InvalidRequest(
-          Rule.VALUE_TOO_LARGE,
-          "a value has at most " + VALUE_BYTES_MAX + " bytes, not " + value.size());
+          Rule.VALUE_TOO_LARGE, "a value has at most " + bytesMax + " bytes, not " + value.size());
     }
   }
 

@@ -42,6 +42,15 @@ public final class KeyTable {
     return tree.find(foldedNamespace, key);
   }
 
+  /**
+   * All keys, including unpublished changes. Called only by the apply thread.
+   *
+   * @param revision revision that the view reports
+   */
+  public KeyView unpublished(long revision) {
+    return new KeyView(tree, revision);
+  }
+
   /** The number of keys, including unpublished changes. Called only by the apply thread. */
   public int size() {
     return tree.size();
@@ -60,8 +69,11 @@ public final class KeyTable {
    *     creates a revision
    */
   public KeyDraft draft(
-      String foldedNamespace, long revision, boolean putOfSameValueCreatesRevision) {
-    return new KeyDraft(tree, foldedNamespace, revision, putOfSameValueCreatesRevision);
+      String foldedNamespace,
+      long revision,
+      boolean putOfSameValueCreatesRevision,
+      KeyLimits limits) {
+    return new KeyDraft(tree, foldedNamespace, revision, putOfSameValueCreatesRevision, limits);
   }
 
   /** Adds or replaces a key. Called only by the apply thread. */

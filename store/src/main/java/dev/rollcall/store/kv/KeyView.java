@@ -47,8 +47,9 @@ public final class KeyView {
    * @param putOfSameValueCreatesRevision whether a put that sets the same value and lease as before
    *     creates a revision
    */
-  public KeyDraft draft(String foldedNamespace, boolean putOfSameValueCreatesRevision) {
-    return new KeyDraft(tree, foldedNamespace, revision + 1, putOfSameValueCreatesRevision);
+  public KeyDraft draft(
+      String foldedNamespace, boolean putOfSameValueCreatesRevision, KeyLimits limits) {
+    return new KeyDraft(tree, foldedNamespace, revision + 1, putOfSameValueCreatesRevision, limits);
   }
 
   /** Returns the first namespaces with keys, in lower case and in order. */

@@ -28,14 +28,8 @@ public record Lease(
   /** The maximum number of instances of a lease. */
   public static final int INSTANCES_MAX = 1_000;
 
-  /** The maximum number of keys of a lease. */
-  public static final int KEYS_MAX = 1_000;
-
-  /**
-   * The maximum total size of a lease's keys and values, since all of them are deleted at one
-   * revision.
-   */
-  public static final int KEY_BYTES_MAX = 4 << 20;
+  /** The maximum TTL of a granted lease, which is that of etcd: some 285 years. */
+  public static final long TTL_MILLIS_MAX = 9_000_000_000_000L;
 
   /** The default TTL. */
   public static final long TTL_MILLIS_DEFAULT = 30_000;
@@ -79,5 +73,20 @@ public record Lease(
    */
   public static void requireTtl(long ttlMillis) {
     InvalidRequest.throwIf(InstanceRules.ttl(ttlMillis));
+  }
+
+  /**
+   * Checks the time to live of a granted lease, which may be longer than that of a registration.
+   *
+   * @throws InvalidRequest when the time is out of range
+   */
+  public static void requireGrantableTtl(long ttlMillis) {
+    if (ttlMillis <= InstanceRules.TTL_MILLIS_MAX) {
+      requireTtl(ttlMillis);
+    } else if (ttlMillis > TTL_MILLIS_MAX) {
+      throw new InvalidRequest(
+          InvalidRequest.Rule.TTL_OUT_OF_RANGE,
+          "TTL must be at most %d ms, not %d ms".formatted(TTL_MILLIS_MAX, ttlMillis));
+    }
   }
 }

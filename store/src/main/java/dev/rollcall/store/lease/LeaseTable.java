@@ -38,7 +38,7 @@ public final class LeaseTable implements Leases {
   private final Map<Long, KeysOfLease> keysByLease = new HashMap<>();
 
   // The index of the following arrays is the slot of the lease.
-  private int[] ttlMillis = new int[index.capacity()];
+  private long[] ttlMillis = new long[index.capacity()];
   private byte[] flags = new byte[index.capacity()];
   private @Nullable NamespaceLeases[] namespaceOfSlot = new NamespaceLeases[index.capacity()];
   // An empty text if the owner is unknown. Many leases share the same text object.
@@ -127,6 +127,11 @@ public final class LeaseTable implements Leases {
     return keys == null ? KeyUsage.NONE : keys.size();
   }
 
+  /** Returns whether a lease exists. */
+  public boolean contains(long leaseId) {
+    return index.find(leaseId) != SlotIndex.NONE;
+  }
+
   /** The keys of a lease, in order. */
   public List<String> keys(long leaseId) {
     var keys = keysByLease.get(leaseId);
@@ -157,7 +162,7 @@ public final class LeaseTable implements Leases {
     var namespace = namespaces.computeIfAbsent(lease.foldedNamespace(), NamespaceLeases::new);
     namespace.leases++;
     namespaceOfSlot[slot] = namespace;
-    ttlMillis[slot] = Math.toIntExact(lease.ttlMillis());
+    ttlMillis[slot] = lease.ttlMillis();
     flags[slot] = lease.endsWithLastInstance() ? ENDS_WITH_LAST_INSTANCE : 0;
     owners[slot] = lease.owner();
     instances[slot] = packed(lease.instances());

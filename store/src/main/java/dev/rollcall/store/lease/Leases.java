@@ -49,6 +49,6 @@ public interface Leases {
   /** Visits leases one by one. */
   interface TtlVisitor {
     /** Visits a lease. */
-    void accept(long leaseId, int ttlMillis, boolean isSuspect);
+    void accept(long leaseId, long ttlMillis, boolean isSuspect);
   }
 }

@@ -95,6 +95,8 @@ public final class ModelAccess {
 
   /** Makes the last caller the owner of new leases. */
   void setOwner(Collection<Long> leases) {
+    // A client may choose the id of an ended lease.
+    leaseOwners.keySet().retainAll(new HashSet<>(leases));
     leases.forEach(id -> leaseOwners.putIfAbsent(id, caller));
   }
 

@@ -8,6 +8,7 @@ import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.kv.Compare;
 import dev.rollcall.store.kv.Compare.Target;
+import dev.rollcall.store.kv.KeyEdit;
 import dev.rollcall.store.kv.KeyEntry;
 import dev.rollcall.store.kv.KeyOperation;
 import dev.rollcall.store.kv.KeyResult;
@@ -25,23 +26,39 @@ import java.util.stream.Stream;
 
 /** The keys of a {@link ModelRegistry}. */
 final class ModelKeys {
-  private static final int DELETED_MAX = 1_000;
-  private static final long DELETED_BYTES_MAX = 4L << 20;
-  private static final long READ_BYTES_MAX = 1L << 20;
   private static final int READ_KEY_BYTES = 64;
-  private static final int LEASE_KEYS_MAX = 1_000;
-  private static final long LEASE_BYTES_MAX = 4L << 20;
 
   private static final Comparator<KeyEntry> IN_ORDER =
       Comparator.comparing(KeyEntry::foldedNamespace)
           .thenComparing(entry -> entry.key().getBytes(UTF_8), Arrays::compareUnsigned);
 
   private List<KeyEntry> entries = new ArrayList<>();
-  private int featureLevel = 1;
+  private final ModelLevels levels;
+  private long announcedCompaction;
 
-  /** Sets the feature level of the cluster. */
-  void setFeatureLevel(int level) {
-    featureLevel = level;
+  ModelKeys(ModelLevels levels) {
+    this.levels = levels;
+  }
+
+  /** The limit of the keys that a command deletes, and of those of a lease. */
+  private int keysMax() {
+    return levels.agreed() < 6 ? 1_000 : 20_000;
+  }
+
+  private long bytesMax() {
+    return levels.agreed() < 6 ? 4L << 20 : 16L << 20;
+  }
+
+  private long readBytesMax() {
+    return levels.agreed() < 6 ? 1L << 20 : 3L << 20;
+  }
+
+  Outcome apply(Command.AnnounceCompaction command, long revision) {
+    if (command.revision() <= announcedCompaction) {
+      return new Outcome.CompactionAnnounced(revision, false);
+    }
+    announcedCompaction = command.revision();
+    return new Outcome.CompactionAnnounced(revision, true);
   }
 
   /** Returns all keys, in order of namespace and key. */
@@ -119,6 +136,21 @@ final class ModelKeys {
         : Optional.empty();
   }
 
+  /** Executes an edit of a key without a lease; returns its change. */
+  Change execute(KeyEdit edit) {
+    return switch (edit) {
+      case KeyEdit.Put(var entry, var previous) -> {
+        previous.ifPresent(entries::remove);
+        entries.add(entry);
+        yield new Change.KeyPut(entry, previous);
+      }
+      case KeyEdit.Delete(var previous) -> {
+        entries.remove(previous);
+        yield new Change.KeyDeleted(previous, Change.KeyCause.DELETED);
+      }
+    };
+  }
+
   boolean hasKeys(long leaseId) {
     return entries.stream().anyMatch(entry -> entry.leaseId() == leaseId);
   }
@@ -155,7 +187,7 @@ final class ModelKeys {
       this.namespace = namespace;
       this.revision = revision;
       putOfSameValueCreatesRevision =
-          switch (featureLevel) {
+          switch (levels.agreed()) {
             case 1, 2 -> false;
             case 3 -> namespace.equals("etcd");
             default -> isRequested;
@@ -178,9 +210,9 @@ final class ModelKeys {
               .filter(Change.KeyDeleted.class::isInstance)
               .map(each -> ((Change.KeyDeleted) each).previous())
               .toList();
-      return deleted.size() > DELETED_MAX
-          || deleted.stream().mapToLong(ModelKeys::size).sum() > DELETED_BYTES_MAX
-          || bytesRead > READ_BYTES_MAX;
+      return deleted.size() > keysMax()
+          || deleted.stream().mapToLong(ModelKeys::size).sum() > bytesMax()
+          || bytesRead > readBytesMax();
     }
 
     /** The first lease whose keys grow beyond the limit. */
@@ -190,8 +222,8 @@ final class ModelKeys {
       leases.remove(0L);
       return leases.stream()
           .filter(id ->
-              growsBeyond(count(entries, id), count(keysAfter, id), LEASE_KEYS_MAX)
-                  || growsBeyond(bytes(entries, id), bytes(keysAfter, id), LEASE_BYTES_MAX))
+              growsBeyond(count(entries, id), count(keysAfter, id), keysMax())
+                  || growsBeyond(bytes(entries, id), bytes(keysAfter, id), bytesMax()))
           .findFirst();
     }
 

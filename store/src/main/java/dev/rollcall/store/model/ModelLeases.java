@@ -1,5 +1,7 @@
 package dev.rollcall.store.model;
 
+import dev.rollcall.store.command.Command;
+import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.lease.Guard;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,25 @@ final class ModelLeases {
 
   /** Adds a lease; returns its id. */
   long add(long ttlMillis, String foldedNamespace, boolean isGranted) {
-    byId.put(++lastId, new ModelLease(ttlMillis, foldedNamespace, isGranted));
+    do {
+      lastId++;
+    } while (has(lastId));
+    byId.put(lastId, new ModelLease(ttlMillis, foldedNamespace, isGranted));
     return lastId;
+  }
+
+  Outcome grant(Command.GrantLease command, long revision) {
+    long id = command.chosenId();
+    if (has(id)) {
+      return new Outcome.LeaseExists(revision, id);
+    }
+    if (id == 0) {
+      id = add(command.ttlMillis(), command.foldedNamespace(), true);
+    } else {
+      byId.put(id, new ModelLease(command.ttlMillis(), command.foldedNamespace(), true));
+      lastId = Math.max(lastId, 1L << 48);
+    }
+    return new Outcome.LeaseGranted(revision, id, command.ttlMillis());
   }
 
   void remove(long id) {
@@ -67,11 +86,11 @@ final class ModelLeases {
         .toList();
   }
 
-  void mark(List<Long> leaseIds, boolean areSuspect) {
-    if (areSuspect) {
-      suspects.addAll(leaseIds);
+  void mark(long id, boolean isSuspect) {
+    if (isSuspect) {
+      suspects.add(id);
     } else {
-      leaseIds.forEach(suspects::remove);
+      suspects.remove(id);
     }
   }
 
@@ -93,11 +112,17 @@ final class ModelLeases {
     }
   }
 
-  /** Releases an engaged guard; returns the number of suspect leases that it has kept. */
-  int release(String foldedNamespace, long wallMillis, String actor, LongPredicate hasKeys) {
-    guards.computeIfPresent(foldedNamespace, (name, guard) -> guard.released(wallMillis, actor));
+  /** Releases a guard, if it is engaged. */
+  Outcome release(
+      Command.ReleaseGuard command, long revision, long wallMillis, LongPredicate hasKeys) {
+    String foldedNamespace = command.foldedNamespace();
+    if (!isEngaged(foldedNamespace)) {
+      return new Outcome.GuardNotEngaged(revision);
+    }
+    guards.computeIfPresent(
+        foldedNamespace, (name, guard) -> guard.released(wallMillis, command.actor()));
     long released = suspects.stream().filter(id -> isGuarded(id, foldedNamespace, hasKeys)).count();
-    return (int) released;
+    return new Outcome.GuardReleased(revision, (int) released);
   }
 
   private boolean isGuarded(long id, String foldedNamespace, LongPredicate hasKeys) {

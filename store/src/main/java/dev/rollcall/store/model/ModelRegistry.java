@@ -29,7 +29,7 @@ import java.util.TreeMap;
 
 /**
  * The rules of the registry, implemented as simply as possible (docs/architecture.md, decisions 7
- * and 13), without indexes and storage. Shares only the classes of values with the store.
+ * and 13), without indexes and storage. Shares only values and the catalog's rules with the store.
  */
 public final class ModelRegistry {
   private static final Limits LIMITS = new Limits(1_000, 1_024, 3_600_000);
@@ -54,7 +54,9 @@ public final class ModelRegistry {
 
   private final ModelOverrides overrides = new ModelOverrides();
   private final ModelSpecs specs = new ModelSpecs();
-  private final ModelKeys keys = new ModelKeys();
+  private final ModelLevels levels = new ModelLevels();
+  private final ModelKeys keys = new ModelKeys(levels);
+  private final ModelCatalog catalog = new ModelCatalog(this, leases, keys);
   private final ModelAccess access = new ModelAccess();
   private final ModelChanges changes = new ModelChanges();
 
@@ -63,7 +65,6 @@ public final class ModelRegistry {
   private final List<Long> leasesEnded = new ArrayList<>();
   private long revision;
   private long wallMillis;
-  private int featureLevel = Features.FIRST_LEVEL;
 
   /** Creates an empty registry. Commands need the levels of these features. */
   public ModelRegistry(Features features) {
@@ -136,7 +137,12 @@ public final class ModelRegistry {
 
   /** Returns the agreed feature level. */
   public int featureLevel() {
-    return featureLevel;
+    return levels.agreed();
+  }
+
+  /** Returns the level with which the cluster began; 0 if that was below 6. */
+  public int foundingLevel() {
+    return levels.founding();
   }
 
   /** Returns the registered instances, in order of key. */
@@ -217,24 +223,25 @@ public final class ModelRegistry {
 
   private Outcome execute(Command command) {
     int needed = features.needed(command);
-    if (needed > featureLevel) {
-      return new Outcome.FeatureLevelTooLow(revision, needed, featureLevel);
+    if (needed > levels.agreed()) {
+      return new Outcome.FeatureLevelTooLow(revision, needed, levels.agreed());
     }
+    catalog.begin(revision);
     return switch (command) {
       case Command.Register register -> register(register);
       case Command.Update update -> update(update);
       case Command.Deregister deregister -> deregister(deregister);
       case Command.ExpireLeases expire -> expire(expire);
-      case Command.GrantLease grant -> {
-        long leaseId = leases.add(grant.ttlMillis(), grant.foldedNamespace(), true);
-        yield new Outcome.LeaseGranted(revision, leaseId, grant.ttlMillis());
-      }
+      case Command.GrantLease grant -> leases.grant(grant, revision);
       case Command.RevokeLease revoke -> revoke(revoke.leaseId());
       case Command.EngageGuard engage -> {
         leases.engage(engage.foldedNamespace(), wallMillis, keys::hasKeys);
         yield new Outcome.GuardEngaged(revision);
       }
-      case Command.ReleaseGuard release -> release(release);
+      case Command.ReleaseGuard release ->
+          leases.release(release, revision, wallMillis, keys::hasKeys);
+      case Command.PutHost put -> catalog.editor().apply(put);
+      case Command.RemoveHost remove -> catalog.editor().apply(remove);
       case Command.SuspectLeases suspect -> mark(suspect.leaseIds(), true);
       case Command.TrustLeases trust -> mark(trust.leaseIds(), false);
       case Command.EditAccess(var edit) -> access.apply(edit, revision, wallMillis);
@@ -252,14 +259,8 @@ public final class ModelRegistry {
       case Command.DeleteKeys delete -> commit(keys.apply(delete, revision));
       case Command.Transact transact -> commit(keys.apply(transact, revision, this::leaseRefusal));
       case Command.PassDeadlines pass -> new Outcome.Nothing(revision);
-      case Command.RaiseFeatureLevel(int level) -> {
-        if (level < featureLevel) {
-          yield new Outcome.FeatureLevelHigher(revision, featureLevel);
-        }
-        featureLevel = level;
-        keys.setFeatureLevel(level);
-        yield new Outcome.FeatureLevelRaised(revision, level);
-      }
+      case Command.RaiseFeatureLevel raise -> levels.apply(raise, revision);
+      case Command.AnnounceCompaction announce -> keys.apply(announce, revision);
       case Command.CompactChanges(long first) -> {
         long from = changes.compact(first, revision);
         // The record of a removed instance is dropped together with the change that removed it.
@@ -286,7 +287,7 @@ public final class ModelRegistry {
         : Optional.empty();
   }
 
-  private boolean isUsable(long leaseId) {
+  boolean isUsable(long leaseId) {
     return leases.has(leaseId) && access.mayUse(leaseId);
   }
 
@@ -348,6 +349,11 @@ public final class ModelRegistry {
     live.put(current.instance().key(), now);
     addChange(new Change.Upserted(now, Optional.of(current)));
     return now;
+  }
+
+  void addChange(long next, Change change) {
+    revision = next;
+    addChange(change);
   }
 
   private void addChange(Change change) {
@@ -484,6 +490,7 @@ public final class ModelRegistry {
           : new Outcome.InstanceNotFound(revision, command.key());
     }
     revision++;
+    catalog.editor().deregistered(current);
     remove(current, Change.Cause.DEREGISTERED);
     endEmptyLeases();
     return new Outcome.Deregistered(revision);
@@ -500,10 +507,10 @@ public final class ModelRegistry {
     for (long id : command.leaseIds().stream().distinct().filter(leases::has).toList()) {
       var instances = instancesOf(id);
       if (!keys.hasKeys(id) && specs.areNeededForFloor(live.keySet(), instances)) {
-        suspect(id, instances, next);
+        leases.toMark(List.of(id), true).forEach(kept -> setSuspect(kept, true, next));
       } else {
         revision = instances.isEmpty() && !keys.hasKeys(id) ? revision : next;
-        end(id, instances, Change.Cause.EXPIRED);
+        end(id, Change.Cause.EXPIRED);
         expired++;
         removed += instances.size();
       }
@@ -511,16 +518,15 @@ public final class ModelRegistry {
     return new Outcome.LeasesExpired(revision, expired, removed);
   }
 
-  /** Marks a lease and its instances as suspect. */
-  private void suspect(long leaseId, List<RegisteredInstance> instances, long next) {
-    if (leases.suspects().add(leaseId)) {
-      for (RegisteredInstance each : instances) {
-        if (!each.state().isSuspect()) {
-          revision = next;
-          setState(each, each.state().suspect(true));
-        }
-      }
-    }
+  /** Marks a lease and its instances; returns the number of changed instances. */
+  private int setSuspect(long leaseId, boolean isSuspect, long next) {
+    leases.mark(leaseId, isSuspect);
+    catalog.editor().suspicionChanged(leaseId);
+    var changed =
+        instancesOf(leaseId).stream().filter(it -> it.state().isSuspect() != isSuspect).toList();
+    revision = changed.isEmpty() ? revision : next;
+    changed.forEach(each -> setState(each, each.state().suspect(isSuspect)));
+    return changed.size();
   }
 
   private Outcome revoke(long leaseId) {
@@ -530,39 +536,23 @@ public final class ModelRegistry {
     var instances = instancesOf(leaseId);
     // An empty lease ends without a revision.
     revision += instances.isEmpty() && !keys.hasKeys(leaseId) ? 0 : 1;
-    end(leaseId, instances, Change.Cause.DEREGISTERED);
+    end(leaseId, Change.Cause.DEREGISTERED);
     return new Outcome.LeaseRevoked(revision, instances.size());
   }
 
-  private Outcome release(Command.ReleaseGuard command) {
-    String namespace = command.foldedNamespace();
-    if (!leases.isEngaged(namespace)) {
-      return new Outcome.GuardNotEngaged(revision);
-    }
-    int kept = leases.release(namespace, wallMillis, command.actor(), keys::hasKeys);
-    return new Outcome.GuardReleased(revision, kept);
-  }
-
   private Outcome mark(List<Long> leaseIds, boolean areSuspect) {
+    long next = revision + 1;
     var marked =
         leases.toMark(leaseIds, areSuspect).stream()
             .filter(id -> !(areSuspect && keys.hasKeys(id)))
             .toList();
-    var changed =
-        marked.stream()
-            .flatMap(id -> instancesOf(id).stream())
-            .filter(each -> each.state().isSuspect() != areSuspect)
-            .toList();
-    leases.mark(marked, areSuspect);
-    if (!changed.isEmpty()) {
-      revision++;
-    }
-    changed.forEach(each -> setState(each, each.state().suspect(areSuspect)));
-    return new Outcome.LeasesMarked(revision, marked.size(), changed.size());
+    int changed = marked.stream().mapToInt(id -> setSuspect(id, areSuspect, next)).sum();
+    return new Outcome.LeasesMarked(revision, marked.size(), changed);
   }
 
-  private void end(long leaseId, List<RegisteredInstance> instances, Change.Cause cause) {
-    instances.forEach(each -> remove(each, cause));
+  void end(long leaseId, Change.Cause cause) {
+    catalog.editor().ending(catalog.lease(leaseId).orElseThrow(), cause);
+    instancesOf(leaseId).forEach(each -> remove(each, cause));
     keys.removeKeysOfLease(leaseId).forEach(this::addChange);
     leases.remove(leaseId);
     leasesEnded.add(leaseId);
@@ -587,7 +577,7 @@ public final class ModelRegistry {
     }
   }
 
-  private List<RegisteredInstance> instancesOf(long leaseId) {
+  List<RegisteredInstance> instancesOf(long leaseId) {
     return live.values().stream().filter(each -> each.leaseId() == leaseId).toList();
   }
 

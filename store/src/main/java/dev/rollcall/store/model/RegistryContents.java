@@ -48,6 +48,7 @@ public record RegistryContents(List<Object> content) {
     var access = store.access();
     content.addAll(List.of(access.mode(), access.roles(), access.tokens()));
     content.add(store.status().featureLevel());
+    content.add(store.status().foundingLevel());
     return new RegistryContents(content);
   }
 }
