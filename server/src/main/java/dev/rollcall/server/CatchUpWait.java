@@ -28,15 +28,16 @@ record CatchUpWait(Node node, Readiness readiness, CompletableFuture<StartFailur
   }
 
   /**
-   * Waits until the node has applied all entries that the cluster has committed. A node that was a
-   * member before waits only a short time, and then serves clients even if it has not caught up: it
-   * accepts writes and keepalives, and refuses reads.
+   * Waits until the node has applied all entries that the cluster has committed, and the feature
+   * level of a new cluster. A node that was a member before waits only a short time, and then
+   * serves clients even if it has not caught up: it accepts writes and keepalives, and refuses
+   * reads.
    */
   void awaitCaughtUp(boolean hasJustJoined) throws InterruptedException {
     readiness.starting(() -> Readiness.behind(node.status()));
     long begun = System.nanoTime();
     long longest = ELECTION_TIMEOUTS_MAX * node.registry.node().electionTimeoutNanos();
-    while (node.registry.catchUp() != CatchUp.State.CURRENT
+    while ((node.registry.catchUp() != CatchUp.State.CURRENT || node.registry.isFounding())
         && !failed.isDone()
         && (hasJustJoined || (isWorthWaiting() && System.nanoTime() - begun < longest))) {
       TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
@@ -45,7 +46,7 @@ record CatchUpWait(Node node, Readiness readiness, CompletableFuture<StartFailur
   }
 
   private boolean isWorthWaiting() {
-    return node.registry.catchUp() == CatchUp.State.CATCHING_UP
+    return node.registry.catchUp() != CatchUp.State.ALONE
         && node.status().snapshotBytes().isEmpty();
   }
 

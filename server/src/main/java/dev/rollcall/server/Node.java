@@ -73,13 +73,14 @@ final class Node implements AutoCloseable {
   final Headers headers;
   final MembershipSynchronizer membershipSynchronizer;
   final HealthMonitor health;
+  final StateSize stateSize;
 
   private final Clock clock;
   private final Ports ports;
   private final DiskSpace disk;
   private final HeapSpace heap = HeapSpace.ofThisProcess();
   private final LowMemoryMembers lowMemoryMembers;
-  private final StateSize stateSize;
+
   private final SlowRequestLog slowRequestLog;
   private final GuardLog guardLog;
   private final ClockLog clockLog;
@@ -170,6 +171,7 @@ final class Node implements AutoCloseable {
             () -> new GrpcIntroductionClient(loops::peerChannel),
             () -> parts.stopListeners().removed().accept(identity.nodeId()));
     registry.onWrite(parts.metrics().writes());
+    registry.foundAt(parts.initialised().foundingLevel());
     closers.add(RaftDriver.start(registry.node(), parts.stopListeners().fatal()));
     closers.add(
         Maintenance.start(

@@ -7,6 +7,7 @@ import dev.rollcall.raft.log.LogConfig;
 import dev.rollcall.raft.transport.GrpcIntroductionClient;
 import dev.rollcall.server.config.HostPort;
 import dev.rollcall.server.config.ServerConfig;
+import dev.rollcall.store.command.Features;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +17,11 @@ import org.slf4j.LoggerFactory;
  */
 record NodeBootstrap(ServerConfig config, Ports ports, Readiness readiness) {
   /** The settings for the bootstrap: the node's addresses, and the members to contact. */
-  BootstrapConfig settings() {
+  BootstrapConfig settings(Features features) {
+    return addresses().supporting(features.supported());
+  }
+
+  private BootstrapConfig addresses() {
     String peer = config.peer().advertisedAt(ports.peerPort()).toString();
     String client = config.client().advertisedAt(ports.clientPort()).toString();
     var log = new LogConfig(config.logSegmentBytes(), LogConfig.DEFAULT.batchBytesMax());

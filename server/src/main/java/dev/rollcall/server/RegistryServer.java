@@ -110,11 +110,9 @@ public final class RegistryServer implements AutoCloseable {
       var logDisk = new MeasuredDisk(disks.apply(logDirectory), metrics.registry());
       var nodeBootstrap = new NodeBootstrap(config, ports, readiness);
       Bootstrap bootstrap =
-          Bootstrap.open(disks.apply(directory), logDisk, nodeBootstrap.settings(), random);
-      peers =
-          new PeerService(
-              peer -> bootstrap.introduce(peer).withFeatureLevel(software.features().supported()),
-              bootstrap::admit);
+          Bootstrap.open(
+              disks.apply(directory), logDisk, nodeBootstrap.settings(software.features()), random);
+      peers = new PeerService(bootstrap::introduce, bootstrap::admit);
       ports.openToPeers(List.of(peers.bindService()));
       InitialisedNode initialised = nodeBootstrap.run(bootstrap);
       node = startNode(initialised);

@@ -7,8 +7,8 @@ import dev.rollcall.store.command.CommandRules;
 import dev.rollcall.store.command.CommandRules.Effect;
 import dev.rollcall.store.command.Request;
 import dev.rollcall.store.kv.KeyDraft;
+import dev.rollcall.store.kv.KeyLimits;
 import dev.rollcall.store.kv.KeyOperation;
-import dev.rollcall.store.kv.KeyRules;
 import dev.rollcall.v1.ErrorReason;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,6 @@ final class WriteLimits {
    * are accepted in sessions.
    */
   static final long SESSION_BYTES_MAX = 64L << 20;
-
-  /** The number of puts that can never replace too many bytes, even with the largest values. */
-  private static final int PUTS_HARMLESS = KeyRules.REPLACED_BYTES_MAX / KeyRules.VALUE_BYTES_MAX;
 
   private final RegistryStore store;
 
@@ -53,7 +50,7 @@ final class WriteLimits {
                 ErrorReason.TOO_MANY_KEYS,
                 ("one request can replace at most %d bytes of keys and values: split it"
                         + " into several requests")
-                    .formatted(KeyRules.REPLACED_BYTES_MAX),
+                    .formatted(limits().bytes()),
                 Map.of()))
         : Optional.empty();
   }
@@ -69,17 +66,23 @@ final class WriteLimits {
   }
 
   private boolean replacesTooMuch(Command.Transact transact) {
-    if (puts(transact.success()) <= PUTS_HARMLESS && puts(transact.failure()) <= PUTS_HARMLESS) {
+    // So few puts never replace too many bytes, even with the largest values.
+    int putsHarmless = limits().bytes() / limits().valueBytes();
+    if (puts(transact.success()) <= putsHarmless && puts(transact.failure()) <= putsHarmless) {
       return false;
     }
     String namespace = transact.foldedNamespace();
     boolean putOfSameValueCreatesRevision =
         CommandRules.putOfSameValueCreatesRevision(
             namespace, transact.putOfSameValueCreatesRevision(), store.status().featureLevel());
-    KeyDraft draft = store.keyView().draft(namespace, putOfSameValueCreatesRevision);
+    KeyDraft draft = store.keyView().draft(namespace, putOfSameValueCreatesRevision, limits());
     var unused =
         draft.run(draft.areTrue(transact.compares()) ? transact.success() : transact.failure());
     return draft.exceedsReplacementLimit();
+  }
+
+  private KeyLimits limits() {
+    return CommandRules.keyLimits(store.status().featureLevel());
   }
 
   private static long puts(List<KeyOperation> steps) {

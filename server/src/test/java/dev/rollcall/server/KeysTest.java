@@ -255,7 +255,7 @@ class KeysTest extends OnOneNode {
   @Test
   void deletionOfTooManyKeysIsRefusedAndDeletesNone() {
     var page = ByteString.copyFrom(new byte[500_000]);
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 7; i++) {
       keys().putKey(put("many/" + i, "").setValue(page).build());
     }
     var read =
@@ -356,7 +356,7 @@ class KeysTest extends OnOneNode {
   @Test
   void numberOfKeysOfALeaseIsLimited() {
     long lease = grant("default");
-    for (int batch = 0; batch < 10; batch++) {
+    for (int batch = 0; batch < 200; batch++) {
       var request = TransactRequest.newBuilder();
       for (int i = 0; i < 100; i++) {
         request.addSuccess(putOperation("full/" + batch + "/" + i, "v", lease));

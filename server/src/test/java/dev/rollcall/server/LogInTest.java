@@ -18,7 +18,6 @@ import dev.rollcall.v1.EditAccessResponse;
 import dev.rollcall.v1.GetAccessRequest;
 import dev.rollcall.v1.InitAccessRequest;
 import dev.rollcall.v1.LogInRequest;
-import dev.rollcall.v1.RaiseFeatureLevelRequest;
 import dev.rollcall.v1.Right;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -47,7 +46,11 @@ class LogInTest {
   private TestAccess access;
 
   private void start(String... flags) {
-    server = TestNode.single(directory, flags);
+    connect(TestNode.single(directory, flags));
+  }
+
+  private void connect(RegistryServer started) {
+    server = started;
     anonymous = new TestClient(server.clientAddress());
     http = new HttpNode(server.httpAddress());
   }
@@ -121,7 +124,6 @@ class LogInTest {
 
   @Test
   void newPasswordWarnsOfLogInsAtAnOlderFeatureLevel() {
-    start();
     var admin = administratorAtLevel(4);
     setPassword(admin, PASSWORD);
     String id = logIn().split("_", -1)[1];
@@ -132,7 +134,6 @@ class LogInTest {
   @ParameterizedTest
   @ValueSource(ints = {4, 5})
   void accessInitWorksWhenTheRulesAreFull(int level) {
-    start();
     var unused = administratorAtLevel(level);
     stop();
     // At level 5 no token has to make room, so these need not expire.
@@ -207,9 +208,7 @@ class LogInTest {
   }
 
   private AccessGrpc.AccessBlockingStub administratorAtLevel(int level) {
-    anonymous
-        .cluster()
-        .raiseFeatureLevel(RaiseFeatureLevelRequest.newBuilder().setLevel(level).build());
+    connect(TestNode.atLevel(directory, level));
     return as(TestAccess.createAdministrator(anonymous, directory));
   }
 

@@ -155,7 +155,7 @@ class SnapshotSaveTest {
       assertThat(manifest.getNodeId()).isEqualTo(dev.rollcall.server.api.Headers.bytes(id));
       assertThat(manifest.getRevision()).isEqualTo(1).isEqualTo(first.getHeader().getRevision());
       assertThat(manifest.getAppliedIndex()).isEqualTo(server.storeStatus().lastApplied());
-      assertThat(manifest.getFeatureLevel()).isEqualTo(Features.FIRST_LEVEL);
+      assertThat(manifest.getFeatureLevel()).isEqualTo(Features.CURRENT.supported());
       assertThat(manifest.getRowsEstimate()).isBetween(3L, 10L);
       assertThat(manifest.getWallMillis()).isPositive();
     }

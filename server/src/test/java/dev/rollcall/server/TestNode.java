@@ -35,6 +35,17 @@ public final class TestNode {
     return start(config(directory, flags), UnaryOperator.identity());
   }
 
+  /**
+   * Starts a cluster of one node that an older version has founded, and whose feature level was not
+   * raised after the upgrade.
+   */
+  public static RegistryServer atLevel(Path directory, int level, String... flags) {
+    var older = new Software(new Features(level, Features.CURRENT.levels()), Protocols.CURRENT);
+    ServerConfig config = config(directory, flags);
+    start(config, UnaryOperator.identity(), older).close();
+    return start(config, UnaryOperator.identity());
+  }
+
   public static RegistryServer start(ServerConfig config, UnaryOperator<Disk> disks) {
     return start(config, disks, Software.CURRENT);
   }

@@ -82,6 +82,37 @@ class UpgradeTest {
   }
 
   @Test
+  void newClusterBeginsAtTheLevelThatAllInitialMembersSupport() {
+    stop();
+    servers.clear();
+    var later = new Features(3, command -> 1);
+    IntStream.range(0, 3)
+        .mapToObj(i ->
+            starting("new" + i, i == 2 ? NEW : later, TestNode.member(peerPorts.subList(0, 3), i)))
+        .toList()
+        .forEach(server -> servers.add(server.join()));
+
+    for (RegistryServer server : servers) {
+      try (var client = new TestClient(server.clientAddress())) {
+        client.register("orders", "i-" + servers.indexOf(server), 60_000);
+        client.resolve("orders");
+      }
+      assertThat(server.storeStatus().featureLevel()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void onlyANewNodeBeginsAtTheLevelOfThisVersion() {
+    int current = Features.CURRENT.supported();
+    try (var fresh = TestNode.single(directory.resolve("fresh"));
+        var upgraded = TestNode.atLevel(directory.resolve("upgraded"), 1)) {
+      assertThat(fresh.storeStatus().foundingLevel()).isEqualTo(current);
+      assertThat(levels(fresh)).containsExactly(current, current);
+      assertThat(levels(upgraded)).containsExactly(1, current);
+    }
+  }
+
+  @Test
   void nodeThatDoesNotSupportTheLevelIsNotAdded() {
     servers.remove(2).close();
     servers.add(starting(2, NEW).join());

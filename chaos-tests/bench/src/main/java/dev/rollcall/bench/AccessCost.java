@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -52,7 +51,7 @@ final class AccessCost implements Callable<Integer> {
     try (var scratch = Scratch.below(directory);
         NodeProcess node = Bench.startNodes(scratch.directory().toAbsolutePath(), 1).getFirst();
         var client = RegistryClient.builder().endpoints(node.clientAddress()).build()) {
-      client.raiseFeatureLevel(OptionalInt.empty());
+
       String key = Files.readString(node.directory().resolve("access.key"));
       Path file = scratch.directory().resolve("admin.token");
       client.access().init(node.clientAddress(), key).writeTo(file);

@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -99,7 +98,7 @@ final class DemoProcesses implements AutoCloseable {
   }
 
   private void enforceAccess(Path file) {
-    client.raiseFeatureLevel(OptionalInt.empty());
+
     try {
       client.access().init(cluster.endpoint(0), cluster.accessKey()).writeTo(file);
     } catch (IOException e) {

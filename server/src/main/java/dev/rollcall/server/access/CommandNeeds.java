@@ -2,10 +2,12 @@ package dev.rollcall.server.access;
 
 import dev.rollcall.store.access.Need;
 import dev.rollcall.store.access.Right;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.instance.Instance;
 import dev.rollcall.store.instance.InstanceKey;
 import dev.rollcall.store.kv.KeyOperation;
+import dev.rollcall.v1.PutHostRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +42,7 @@ final class CommandNeeds {
       case Command.GrantLease grant -> List.of(Need.toWriteIn(grant.foldedNamespace()));
       case Command.RevokeLease revoke -> List.of(Need.toWriteIn(""));
       case Command.OpenSession open -> List.of(Need.ANY_RIGHT);
+      case Command.AnnounceCompaction announce -> List.of(Need.ANY_RIGHT);
       case Command.SetOverride set -> List.of(Need.of(Right.OPERATE, set.key().service()));
       case Command.ClearOverride clear -> List.of(Need.of(Right.OPERATE, clear.key().service()));
       case Command.PutServiceSpec put -> List.of(Need.of(Right.OPERATE, put.spec().service()));
@@ -51,6 +54,8 @@ final class CommandNeeds {
       case Command.DeleteKeys delete ->
           List.of(toDelete(delete.foldedNamespace(), delete.key(), delete.isPrefix()));
       case Command.Transact transact -> transact(transact);
+      case Command.PutHost(var request) -> putHost(request);
+      case Command.RemoveHost(var request) -> List.of(toRemoveHosts(request.getNamespace()));
       case Command.EditAccess edit -> List.of(Need.RULES);
       case Command.LeaderCommand ofLeader -> List.of(Need.ADMIN);
     };
@@ -70,6 +75,21 @@ final class CommandNeeds {
       needs.addAll(aliases(instance.key(), instance.metadata()));
     }
     return List.copyOf(needs);
+  }
+
+  /** Any role that registers may record its host, but describe only its own services. */
+  private static List<Need> putHost(PutHostRequest request) {
+    var needs = new LinkedHashSet<Need>();
+    needs.add(Need.someOf(Right.REGISTER, request.getHost().getNamespace()));
+    request
+        .getServicesList()
+        .forEach(service -> needs.add(register(Catalog.instanceKey(request.getHost(), service))));
+    return List.copyOf(needs);
+  }
+
+  /** A host may have instances of any service. */
+  private static Need toRemoveHosts(String namespace) {
+    return new Need(List.of(Right.OPERATE, Right.REGISTER), namespace, "", Need.Extent.ALL);
   }
 
   private static Need register(InstanceKey key) {

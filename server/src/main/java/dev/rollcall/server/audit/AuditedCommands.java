@@ -33,6 +33,9 @@ public final class AuditedCommands {
           event(
               caller, "guard.release", release.foldedNamespace(), Map.of("actor", release.actor()));
       case Command.EditAccess(var edit) -> Optional.of(event(caller, edit));
+      case Command.RemoveHost(var request) ->
+          event(caller, "host.remove", request.getNamespace() + "/" + request.getName(), Map.of());
+      case Command.PutHost put -> Optional.empty();
       case Command.Register register -> Optional.empty();
       case Command.Update update -> Optional.empty();
       case Command.Deregister deregister -> Optional.empty();
@@ -43,6 +46,7 @@ public final class AuditedCommands {
       case Command.DeleteKeys delete -> Optional.empty();
       case Command.Transact transact -> Optional.empty();
       case Command.OpenSession open -> Optional.empty();
+      case Command.AnnounceCompaction announce -> Optional.empty();
       case Command.LeaderCommand ofLeader -> Optional.empty();
     };
   }

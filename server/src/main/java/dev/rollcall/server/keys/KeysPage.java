@@ -70,7 +70,7 @@ record KeysPage(
     for (KeyEntry entry : found.entries()) {
       KeyValue message = KeyCodec.toMessage(isKeysOnly ? entry.withoutValue() : entry);
       bytes += message.getSerializedSize() + FRAME_BYTES_MAX;
-      if (bytes > BYTES_MAX) {
+      if (bytes > BYTES_MAX && answer.getKeysCount() > 0) {
         return answer.setNextPageToken(tokenAfter(answer)).build();
       }
       answer.addKeys(message);
@@ -78,10 +78,7 @@ record KeysPage(
     return found.hasMore() ? answer.setNextPageToken(tokenAfter(answer)).build() : answer.build();
   }
 
-  /**
-   * Returns the token after the last key. There is at least one, since a single key always fits
-   * into a response.
-   */
+  /** Returns the token after the last key. A page has at least one, whatever its size. */
   private static String tokenAfter(RangeKeysResponse.Builder answer) {
     byte[] last = answer.getKeys(answer.getKeysCount() - 1).getKey().getBytes(UTF_8);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(last);

@@ -72,7 +72,8 @@ public final class LeaseExpirer {
   private final Set<Batch> proposed = new LinkedHashSet<>();
   // The leases that expired in the entries that were applied last.
   private final Set<Long> expiredJustNow = new HashSet<>();
-  // The ends of these leases were proposed in an earlier leadership, and may still be applied.
+  // The ends of these leases may still be applied, although they have no timer: they were
+  // proposed in an earlier leadership, or the lease has ended in the meantime.
   private final Set<Long> abandoned = new HashSet<>();
   // 0 while idle.
   private long term;
@@ -192,19 +193,23 @@ public final class LeaseExpirer {
     if (term == 0) {
       return;
     }
-    for (long id : created) {
-      leases.find(id).ifPresent(lease -> begin(id, (int) lease.ttlMillis(), lease.isSuspect()));
-    }
     for (long id : ended) {
       int slot = timers.find(id);
       if (slot != LeaseTimers.NONE) {
         if (timers.state(slot) == LeaseTimers.EXPIRING) {
           expiredJustNow.add(id);
+          abandoned.add(id);
         }
         timers.remove(slot);
         guard.ended(id);
         grace.settled(id);
         parked.release(id).forEach(Parked::gone);
+      }
+    }
+    // After the ends, since a client may choose the id of an ended lease again.
+    for (long id : created) {
+      if (timers.find(id) == LeaseTimers.NONE) {
+        leases.find(id).ifPresent(lease -> begin(id, lease.ttlMillis(), lease.isSuspect()));
       }
     }
     expired.add(expiredJustNow.size());
@@ -302,7 +307,7 @@ public final class LeaseExpirer {
     throw new IllegalStateException("without a guard: " + command);
   }
 
-  private void begin(long leaseId, int ttlMillis, boolean isSuspect) {
+  private void begin(long leaseId, long ttlMillis, boolean isSuspect) {
     int slot = timers.add(leaseId, ttlMillis, presentNanos());
     if (isSuspect) {
       timers.markSuspect(slot);
@@ -382,8 +387,10 @@ public final class LeaseExpirer {
     }
     boolean isApplied = true;
     for (long id : batch.leaseIds) {
+      abandoned.remove(id);
       int slot = timers.find(id);
-      if (slot != LeaseTimers.NONE) {
+      // A lease in another state is a new one with the same id.
+      if (slot != LeaseTimers.NONE && timers.state(slot) == LeaseTimers.EXPIRING) {
         isApplied = false;
         continueLease(slot);
       }

@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
  * <p>LIVE or SUSPECT → HELD (the deadline has passed) → LAPSED → EXPIRING (the end is proposed). If
  * the lease does not end then, EXPIRING → HELD or LAPSED. All of them can go back to LIVE.
  *
- * <p>Each property has an array of its own: this takes 22 bytes for each lease, and no object.
+ * <p>Each property has an array of its own: this takes 26 bytes for each lease, and no object.
  */
 final class LeaseTimers {
   /** No lease. */
@@ -39,6 +39,9 @@ final class LeaseTimers {
   /** The end of the lease is proposed. */
   static final byte EXPIRING = 4;
 
+  /** Longer TTLs count as some 30 years, so that deadlines do not overflow. */
+  private static final long TIMED_MILLIS_MAX = 1_000_000_000_000L;
+
   private static final long NANOS_A_MILLI = 1_000_000;
   private static final long TICK_NANOS = 100_000_000;
   private static final int BUCKETS = 1 << 12;
@@ -48,7 +51,7 @@ final class LeaseTimers {
   private SlotLists lists = new SlotLists(BUCKETS + 1);
   // By slot.
   private long[] deadlineNanos = new long[0];
-  private int[] ttlMillis = new int[0];
+  private long[] ttlMillis = new long[0];
   private byte[] states = new byte[0];
   private byte[] routes = new byte[0];
   // The last bucket that was processed.
@@ -56,7 +59,7 @@ final class LeaseTimers {
   private int lapsed;
 
   /** Adds a new lease, which is LIVE. Its TTL begins at this time. */
-  int add(long leaseId, int ttl, long presentNanos) {
+  int add(long leaseId, long ttl, long presentNanos) {
     int slot = index.add(leaseId);
     if (slot >= states.length) {
       int capacity = index.capacity();
@@ -87,7 +90,8 @@ final class LeaseTimers {
 
   /** Renews a lease: its TTL begins at this time. It stays in its bucket until that is due. */
   void extend(int slot, long presentNanos) {
-    deadlineNanos[slot] = presentNanos + ttlMillis[slot] * NANOS_A_MILLI;
+    deadlineNanos[slot] =
+        presentNanos + Math.min(ttlMillis[slot], TIMED_MILLIS_MAX) * NANOS_A_MILLI;
   }
 
   /**
@@ -164,7 +168,7 @@ final class LeaseTimers {
     return index.id(slot);
   }
 
-  int ttlMillis(int slot) {
+  long ttlMillis(int slot) {
     return ttlMillis[slot];
   }
 
@@ -199,7 +203,7 @@ final class LeaseTimers {
     index = new SlotIndex();
     lists = new SlotLists(BUCKETS + 1);
     deadlineNanos = new long[0];
-    ttlMillis = new int[0];
+    ttlMillis = new long[0];
     states = new byte[0];
     routes = new byte[0];
     tick = Long.MIN_VALUE;

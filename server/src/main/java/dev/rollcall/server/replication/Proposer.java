@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
@@ -50,6 +51,7 @@ final class Proposer {
   private final Capacity capacity;
   private final LongPredicate mayHaveEnded;
   private volatile Consumer<Caller> writeListener = caller -> {};
+  private volatile BooleanSupplier holdsWrites = () -> false;
   // Guarded by this. Attempts in progress on this node that may be repeated elsewhere.
   private final Set<Attempt> localAttempts = new LinkedHashSet<>();
 
@@ -80,6 +82,11 @@ final class Proposer {
    */
   void onWrite(Consumer<Caller> listener) {
     writeListener = listener;
+  }
+
+  /** Sets a condition under which this node proposes no request yet. Set before the first write. */
+  void holdWritesWhile(BooleanSupplier condition) {
+    holdsWrites = condition;
   }
 
   /** A client's request; see {@link Registry#submit}. */
@@ -250,6 +257,10 @@ final class Proposer {
       Submission submission,
       Runnable unexecuted,
       BiConsumer<Payload, ProposalListener<Outcome>> node) {
+    if (holdsWrites.getAsBoolean()) {
+      unexecuted.run();
+      return;
+    }
     StoreStatus state = store.status();
     if (submission.featureLevel() > state.featureLevel()) {
       refuse(
@@ -278,6 +289,10 @@ final class Proposer {
             writeListener.accept(submission.caller());
             if (outcome instanceof Outcome.Registered it && mayHaveEnded.test(it.leaseId())) {
               // The lease may expire later in the log; the caller tries again after that entry.
+              refusedByLeader(submission, number, ForwardResult.Reason.INDETERMINATE);
+            } else if (outcome instanceof Outcome.LeaseGranted it
+                && mayHaveEnded.test(it.leaseId())) {
+              // The end of an earlier lease with the same id would end this one.
               refusedByLeader(submission, number, ForwardResult.Reason.INDETERMINATE);
             } else {
               submission.decided(outcome);

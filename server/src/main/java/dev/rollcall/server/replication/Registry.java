@@ -62,6 +62,7 @@ public final class Registry implements AutoCloseable {
   private final RevisionWaits revisions;
   private final ServiceWaits services;
   private final LeaseExpirer expirer;
+  private final Founding founding;
   private final Proposer proposer;
   private final KeepAlives keepAlives;
   private final LinearizableReader reader;
@@ -108,18 +109,32 @@ public final class Registry implements AutoCloseable {
     stamps = new ReplicatedClock(clock, this::agreedMillis, () -> store.status().wallMillis());
     var deadlines = new DeadlineProposer(store::nextDeadlineMillis, this::propose, stamps);
     var compactor = new ChangeLogCompactor(store, limits.changeLog(), this::propose, stamps);
+    founding = new Founding(store, this::configurationIndex, this::propose);
+    var tasks = new RegistryStateMachine.LeaderTasks(founding, deadlines, compactor);
     node =
         raft.apply(
-            new RegistryStateMachine(
-                store, expirer, deadlines, compactor, hub, revisions, services),
-            stamps);
+            new RegistryStateMachine(store, expirer, tasks, hub, revisions, services), stamps);
     var forwarder = new Forwarder(link, timers, clock, limits.responseTimeout());
     proposer =
         new Proposer(node, store, requests, retries, forwarder, capacity, expirer::mayHaveEnded);
+    proposer.holdWritesWhile(founding::isPending);
     keepAlives =
         new KeepAlives(
             node, new OwnedLeases(expirer, store.leases()), requests, retries, forwarder, signal);
     reader = new LinearizableReader(node, store, requests, retries, revisions, clock);
+  }
+
+  /**
+   * Sets the feature level with which a new cluster begins: the highest one that all initial
+   * members support. Has no effect on a cluster that is in use. Set once, before the node runs.
+   */
+  public void foundAt(int featureLevel) {
+    founding.setLevel(featureLevel);
+  }
+
+  /** Returns whether the cluster is new, and this node has not applied its level yet. */
+  public boolean isFounding() {
+    return founding.isPending();
   }
 
   /** The counts of the requests that clients send to this node. */
@@ -217,6 +232,17 @@ public final class Registry implements AutoCloseable {
       Executor answers) {
     PlatformThread.require();
     services.await(service, revision, changed, answers);
+  }
+
+  /** Like {@link #awaitChange}, for the catalog of a service, or else of a namespace. */
+  public void awaitCatalog(
+      Optional<ServiceKey> service,
+      String foldedNamespace,
+      long revision,
+      CompletableFuture<Void> changed,
+      Executor answers) {
+    PlatformThread.require();
+    services.awaitCatalog(service, foldedNamespace, revision, changed, answers);
   }
 
   /**
@@ -415,6 +441,10 @@ public final class Registry implements AutoCloseable {
   private long sinceFirstLeaderNanos() {
     long now = clock.nanoTime();
     return now - firstLeaderNanos.orElse(now);
+  }
+
+  private long configurationIndex() {
+    return node.status().configurationIndex();
   }
 
   private Set<NodeId> silentMembers() {

@@ -26,24 +26,28 @@ final class RegistryStateMachine implements StateMachine<Outcome> {
 
   private final RegistryStore store;
   private final LeaseExpirer expirer;
+  private final Founding founding;
   private final DeadlineProposer deadlines;
   private final ChangeLogCompactor compactor;
   private final WatchHub hub;
   private final RevisionWaits revisions;
   private final ServiceWaits services;
 
+  /** The parts that propose a leader's own commands, apart from the ends of leases. */
+  record LeaderTasks(Founding founding, DeadlineProposer deadlines, ChangeLogCompactor compactor) {}
+
   RegistryStateMachine(
       RegistryStore store,
       LeaseExpirer expirer,
-      DeadlineProposer deadlines,
-      ChangeLogCompactor compactor,
+      LeaderTasks tasks,
       WatchHub hub,
       RevisionWaits revisions,
       ServiceWaits services) {
     this.store = store;
     this.expirer = expirer;
-    this.deadlines = deadlines;
-    this.compactor = compactor;
+    this.founding = tasks.founding();
+    this.deadlines = tasks.deadlines();
+    this.compactor = tasks.compactor();
     this.hub = hub;
     this.revisions = revisions;
     this.services = services;
@@ -126,6 +130,7 @@ final class RegistryStateMachine implements StateMachine<Outcome> {
     expirer.leadershipStarted(term);
     deadlines.leadershipStarted(term);
     compactor.leadershipStarted(term);
+    founding.leadershipStarted(term);
   }
 
   @Override
@@ -133,6 +138,7 @@ final class RegistryStateMachine implements StateMachine<Outcome> {
     expirer.leadershipConfirmed();
     deadlines.leadershipConfirmed();
     compactor.leadershipConfirmed();
+    founding.leadershipConfirmed();
   }
 
   @Override
@@ -140,6 +146,7 @@ final class RegistryStateMachine implements StateMachine<Outcome> {
     expirer.leadershipEnded();
     deadlines.leadershipEnded();
     compactor.leadershipEnded();
+    founding.leadershipEnded();
   }
 
   @Override

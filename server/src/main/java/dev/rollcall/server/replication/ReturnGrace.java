@@ -49,7 +49,7 @@ final class ReturnGrace {
    * Records the first renewal of a lease in this leadership. Clients usually renew after a third of
    * the TTL, so a renewal in its second half is late.
    */
-  void firstRenewal(int ttlMillis, long deadlineNanos, long nowNanos) {
+  void firstRenewal(long ttlMillis, long deadlineNanos, long nowNanos) {
     if ((nowNanos - startNanos < WINDOW_NANOS || spares(nowNanos))
         && deadlineNanos - nowNanos < TimeUnit.MILLISECONDS.toNanos(ttlMillis) / 2) {
       lateNanos[oldest] = nowNanos;

@@ -1,15 +1,29 @@
 package dev.rollcall.server.request;
 
 import dev.rollcall.store.access.AccessTable;
+import dev.rollcall.store.command.Features;
 import dev.rollcall.store.command.Outcome;
-import dev.rollcall.store.kv.KeyRules;
-import dev.rollcall.store.lease.Lease;
+import dev.rollcall.store.kv.KeyLimits;
 import dev.rollcall.v1.ErrorReason;
+import dev.rollcall.wire.HostRules;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Converts outcomes that refuse a command to {@link Refusal}s. */
 public final class OutcomeRefusals {
+  private static final Refusal HOST_IN_USE =
+      new Refusal(
+          ErrorReason.HOST_IN_USE,
+          "a live host of another machine or role has this name, or another host has the lease:"
+              + " choose another name, or remove that host");
+
+  private static final Refusal HOST_FULL =
+      new Refusal(
+          ErrorReason.LEASE_FULL,
+          "a host can describe at most %d instances, with %d bytes in total"
+              .formatted(HostRules.SERVICES_MAX, HostRules.SERVICES_BYTES_MAX));
+
   private OutcomeRefusals() {}
 
   /**
@@ -39,6 +53,10 @@ public final class OutcomeRefusals {
           new Refusal(
               ErrorReason.LEASE_FULL,
               "lease " + o.leaseId() + " can have at most " + o.instancesMax() + " instances");
+      case Outcome.LeaseExists o ->
+          new Refusal(ErrorReason.INVALID_REQUEST, "the lease exists already: " + o.leaseId());
+      case Outcome.HostInUse o -> HOST_IN_USE;
+      case Outcome.HostFull o -> HOST_FULL;
       case Outcome.LeaseKeysFull o -> refusedKeys(o);
       case Outcome.TooManyKeys o -> refusedKeys();
       case Outcome.StaleIncarnation o -> stale(o);
@@ -111,16 +129,26 @@ public final class OutcomeRefusals {
   private static Refusal refusedKeys(Outcome.LeaseKeysFull full) {
     return new Refusal(
         ErrorReason.LEASE_FULL,
-        "lease %d can have at most %d keys, with %d bytes in total"
-            .formatted(full.leaseId(), Lease.KEYS_MAX, Lease.KEY_BYTES_MAX));
+        "lease %d can have at most %s"
+            .formatted(
+                full.leaseId(),
+                byLevel(
+                    limits -> "%d keys with %d bytes".formatted(limits.keys(), limits.bytes()))));
   }
 
   private static Refusal refusedKeys() {
     return new Refusal(
         ErrorReason.TOO_MANY_KEYS,
-        ("one request can delete at most %d keys, with %d bytes in total, and read at most %d"
-                + " bytes; nothing was changed")
+        "one request can %s; nothing was changed"
             .formatted(
-                KeyRules.DELETED_KEYS_MAX, KeyRules.DELETED_BYTES_MAX, KeyRules.READ_BYTES_MAX));
+                byLevel(limits ->
+                    "delete %d keys with %d bytes, and read %d bytes"
+                        .formatted(limits.keys(), limits.bytes(), limits.readBytes()))));
+  }
+
+  /** Describes the limits of both feature levels, since an outcome does not contain the level. */
+  private static String byLevel(Function<KeyLimits, String> text) {
+    return "%s (below feature level %d: %s)"
+        .formatted(text.apply(KeyLimits.RAISED), Features.HOSTS_LEVEL, text.apply(KeyLimits.FIRST));
   }
 }

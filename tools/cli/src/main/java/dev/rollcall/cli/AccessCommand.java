@@ -45,7 +45,6 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "To enforce access in a new cluster:",
-      "  registryctl cluster feature-level raise",
       "  registryctl access init --data-dir /var/lib/rollcall --out ~/admin.token",
       "  export ROLLCALL_TOKEN_FILE=~/admin.token",
       "  registryctl access allow orders register shop/orders",

@@ -79,13 +79,11 @@ class AccessVerbsTest {
   }
 
   private void init() {
-    assertSucceeds(run("cluster", "feature-level", "raise"));
     assertSucceeds(run("access", "init", "--data-dir=" + data, "--out=" + admin));
   }
 
   @Test
   void accessIsSetUpFromTheBeginning() throws IOException {
-    assertThat(run("access", "init", "--data-dir=" + data).err()).contains("FEATURE_LEVEL_TOO_LOW");
     init();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(admin)))
         .isEqualTo("rw-------");

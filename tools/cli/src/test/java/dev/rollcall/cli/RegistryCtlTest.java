@@ -44,19 +44,21 @@ class RegistryCtlTest {
 
   @Test
   void featureLevelIsShownAndRaised() {
+    int level = Features.CURRENT.supported();
     Run shown = run("cluster", "feature-level");
     assertThat(shown.code).isZero();
-    assertThat(shown.out).startsWith("agreed: 1\n").contains(node.nodeId().toString());
+    assertThat(shown.out).startsWith("agreed: " + level + "\n").contains(node.nodeId().toString());
     JsonObject json =
         JsonParser.parseString(run("cluster", "feature-level", "-o", "json").out).getAsJsonObject();
-    assertThat(json.get("agreed").getAsInt()).isEqualTo(1);
+    assertThat(json.get("agreed").getAsInt()).isEqualTo(level);
     JsonObject member = json.getAsJsonArray("members").get(0).getAsJsonObject();
     assertThat(member.get("knows").getAsInt()).isEqualTo(Features.CURRENT.supported());
     assertThat(member.get("reachable").getAsBoolean()).isTrue();
 
-    assertThat(run("cluster", "feature-level", "raise", "1"))
-        .isEqualTo(new Run(0, "the feature level was already 1\n", ""));
-    assertThat(run("cluster", "feature-level", "raise", "1", "-o", "json").out)
+    assertThat(run("cluster", "feature-level", "raise"))
+        .isEqualTo(new Run(0, "the feature level was already " + level + "\n", ""));
+    assertThat(run("cluster", "feature-level", "raise", "1").err).contains("cannot be lowered");
+    assertThat(run("cluster", "feature-level", "raise", "" + level, "-o", "json").out)
         .contains("\"already\":true");
     String unknown = Integer.toString(Features.CURRENT.supported() + 1);
     Run refused = run("cluster", "feature-level", "raise", unknown);

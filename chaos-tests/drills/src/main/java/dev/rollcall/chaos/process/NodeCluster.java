@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -124,16 +123,8 @@ public final class NodeCluster extends Cluster {
     program = new NodeProgram(command, program.environment());
   }
 
-  /** Raises the feature level to the highest that the nodes support. */
-  public void raiseFeatureLevel() {
-    try (var client = client(List.of(0), TIMEOUT)) {
-      client.raiseFeatureLevel(OptionalInt.empty());
-    }
-  }
-
   /** Creates the first administrator's token in this file. */
   public void initAccess(Path tokenFile) throws IOException {
-    raiseFeatureLevel();
     try (var client = client(List.of(0), TIMEOUT)) {
       String key = Files.readString(dataDirectory(0).resolve("access.key"));
       client.access().init(endpoint(0), key).writeTo(tokenFile);

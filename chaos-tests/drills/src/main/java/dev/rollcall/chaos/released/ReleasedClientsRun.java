@@ -73,7 +73,6 @@ final class ReleasedClientsRun implements AutoCloseable {
   void run() throws IOException, InterruptedException {
     cluster.startAll();
     cluster.awaitServing();
-    cluster.raiseFeatureLevel();
     start("early");
     runOperations("services register, find each other, put keys and take a lock");
     LeaderFault.KILLED.during(

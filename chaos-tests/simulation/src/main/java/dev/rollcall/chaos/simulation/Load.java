@@ -21,6 +21,12 @@ final class Load {
   /** One in this many clusters enforces access rules at some time during the run. */
   private static final int ACCESS_RULES_EVERY = 4;
 
+  /**
+   * One in this many clusters begins at the highest feature level of its nodes. The others begin at
+   * the first, like upgraded ones.
+   */
+  private static final int FOUNDED_EVERY = 3;
+
   private final List<SimClient> clients = new ArrayList<>();
   private final List<SimFleet> fleets = new ArrayList<>();
 
@@ -64,6 +70,9 @@ final class Load {
     if (accessRandom.nextInt(ACCESS_RULES_EVERY) == 0) {
       users.add(
           new SimAccessAdmin(cluster, accessRandom, CLIENTS + FLEETS + 1 + KEY_CLIENTS + LOCKERS));
+    }
+    if (new SplittableRandom(seed * 31 + 53).nextInt(FOUNDED_EVERY) == 0) {
+      cluster.agreeOnFoundingLevel();
     }
   }
 

@@ -45,6 +45,7 @@ final class SimCluster implements DurableLogs {
   private boolean clientsKnowMembers;
   private long incarnationsUsed;
   private int histories = 1;
+  private int foundingLevel;
 
   /** All configurations that were in force on any node, by the index of their entry. */
   private final TreeMap<Long, List<Configuration>> configurations = new TreeMap<>();
@@ -150,6 +151,17 @@ final class SimCluster implements DurableLogs {
   /** Returns the limit on disks that may be lost. */
   FaultBudget budget() {
     return budget;
+  }
+
+  /**
+   * Lets the cluster begin at the level that all nodes support. Called before their first start.
+   */
+  void agreeOnFoundingLevel() {
+    foundingLevel = nodes.stream().mapToInt(SimNode::supportedLevel).min().orElseThrow();
+  }
+
+  int foundingLevel() {
+    return foundingLevel;
   }
 
   VirtualTime time() {

@@ -357,6 +357,10 @@ final class SimNode {
     features = new Features(Features.CURRENT.supported() - 1, Features.CURRENT.levels());
   }
 
+  int supportedLevel() {
+    return features.supported();
+  }
+
   boolean isOldVersion() {
     return features.supported() < Features.CURRENT.supported();
   }

@@ -89,6 +89,7 @@ final class SimProcess implements Turns.Owner {
             cluster.config().replication(),
             Capacity.ENOUGH,
             this::raftNode);
+    registry.foundAt(cluster.foundingLevel());
     var authorizer = SimRequestHandler.authorizer(this, node.clock());
     streams = new SimStreams(node, this, cluster, authorizer::permit);
     handler = SimRequestHandler.of(this, node.clock(), authorizer);
