@@ -27,6 +27,7 @@ record NodeDescription(Node node) {
         ids.getNodeId(),
         ids.getHistoryId(),
         () -> node.status().term(),
+        node.stateSize::bytes,
         cluster::status,
         cluster::members,
         cluster::checkup,

@@ -3,6 +3,7 @@ package dev.rollcall.server;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.Message;
 import dev.rollcall.server.MethodSamples.AccessNeed;
 import dev.rollcall.server.MethodSamples.Sample;
@@ -40,19 +41,33 @@ import io.etcd.jetcd.api.lock.LockRequest;
 import io.etcd.jetcd.api.lock.UnlockRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
+import io.grpc.protobuf.ProtoUtils;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Sample requests for each method of etcd's API that nodes support, with the access that each
  * needs.
  */
 final class EtcdSamples {
+  private static final MethodDescriptor<RangeRequest, BytesValue> RANGE_STREAM =
+      KVGrpc.getRangeMethod().toBuilder(
+              KVGrpc.getRangeMethod().getRequestMarshaller(),
+              ProtoUtils.marshaller(BytesValue.getDefaultInstance()))
+          .setFullMethodName("etcdserverpb.KV/RangeStream")
+          .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
+          .build();
+
   /** The services of etcd's API of which nodes support at least some methods. */
   static final List<ServiceDescriptor> SERVICES =
       List.of(
-          KVGrpc.getServiceDescriptor(),
+          new ServiceDescriptor(
+              KVGrpc.SERVICE_NAME,
+              Stream.concat(
+                      KVGrpc.getServiceDescriptor().getMethods().stream(), Stream.of(RANGE_STREAM))
+                  .toList()),
           WatchGrpc.getServiceDescriptor(),
           LeaseGrpc.getServiceDescriptor(),
           ClusterGrpc.getServiceDescriptor(),
@@ -96,6 +111,8 @@ final class EtcdSamples {
     methods.putAll(
         refused(
             Map.of(
+                RANGE_STREAM,
+                RangeRequest.newBuilder().setKey(KEY).build(),
                 KVGrpc.getCompactMethod(),
                 CompactionRequest.getDefaultInstance(),
                 LeaseGrpc.getLeaseTimeToLiveMethod(),

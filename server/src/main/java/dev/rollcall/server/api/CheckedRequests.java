@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.rollcall.server.request.Refusal;
 import dev.rollcall.v1.ErrorReason;
 import io.grpc.KnownLength;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.ServerCall;
@@ -14,6 +15,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /**
  * Parses the requests of a method and handles errors: malformed bytes end the call with
@@ -46,7 +48,11 @@ final class CheckedRequests {
         checked,
         (call, headers) -> {
           var endable = new EndableCall<>(CheckedRequests.<A, B>withOriginalType(call));
-          return new Listener<>(endable, handler.startCall(endable, headers));
+          Consumer<Refusal> refuse =
+              descriptor.getRequestMarshaller() instanceof ProtocolErrors<A> errors
+                  ? refusal -> endable.close(errors.status().apply(refusal), new Metadata())
+                  : refusal -> StatusMapper.refuse(endable, refusal);
+          return new Listener<>(refuse, handler.startCall(endable, headers));
         });
   }
 
@@ -104,12 +110,12 @@ final class CheckedRequests {
   }
 
   private static final class Listener<A> extends ServerCall.Listener<Read<A>> {
-    private final EndableCall<A, ?> call;
+    private final Consumer<Refusal> refuse;
     private final ServerCall.Listener<A> listener;
     private boolean isOver;
 
-    Listener(EndableCall<A, ?> call, ServerCall.Listener<A> listener) {
-      this.call = call;
+    Listener(Consumer<Refusal> refuse, ServerCall.Listener<A> listener) {
+      this.refuse = refuse;
       this.listener = listener;
     }
 
@@ -122,7 +128,7 @@ final class CheckedRequests {
         case Read.Message<A>(var message) -> listener.onMessage(message);
         case Read.Refused<A>(var refusal) -> {
           isOver = true;
-          StatusMapper.refuse(call, refusal);
+          refuse.accept(refusal);
           listener.onCancel();
         }
       }

@@ -78,6 +78,11 @@ public final class UnreadResponses {
     return limited.build();
   }
 
+  /** The size of the largest response, which needs all memory of its connection. */
+  public long responseBytesMax() {
+    return connectionBytesMax;
+  }
+
   /** The unread bytes at present. */
   public synchronized long allBytes() {
     return allBytes;

@@ -28,6 +28,12 @@ public interface WatchClient {
    */
   void send(List<ByteString> message);
 
+  /**
+   * Answers {@link WatchRequests#requestProgress}: all watches have received the changes up to this
+   * revision, and none a later one.
+   */
+  default void progress(long revision) {}
+
   /** Allows the client this many further requests. Thread-safe. */
   void request(int count);
 

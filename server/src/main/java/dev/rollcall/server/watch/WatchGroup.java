@@ -30,6 +30,9 @@ final class WatchGroup extends MessageSource {
   /** The highest {@link Watch#floor} of the watches. */
   private long floor;
 
+  /** The revision at which the feed was idle when it was last polled; -1 if it was not idle. */
+  private long idleRevision = -1;
+
   private long progressRevision;
   private long progressRound;
   private boolean reportedStale;
@@ -68,6 +71,21 @@ final class WatchGroup extends MessageSource {
     return isOver;
   }
 
+  /** The revision up to which all changes were sent; -1 while the group is not up to date. */
+  long idleRevision() {
+    return idleRevision;
+  }
+
+  /** The revision of the last change that was sent. */
+  long delivered() {
+    return feed.delivered();
+  }
+
+  /** Returns whether the watches begin later than directly after this revision. */
+  boolean beginsAfter(long revision) {
+    return startRevision > revision + 1;
+  }
+
   /** Removes a watch from the group. */
   void leave(Watch watch) {
     if (watches.remove(watch)) {
@@ -89,6 +107,7 @@ final class WatchGroup extends MessageSource {
     } catch (InvalidRequest e) {
       return canceled(new Cancellation(Refusal.of(e))); // its filter exceeds the budget
     }
+    idleRevision = piece instanceof Feed.Idle idle ? idle.reached() : -1;
     return switch (piece) {
       case Feed.Message message -> WatchMessages.of(to(), message);
       case Feed.Busy busy -> null;

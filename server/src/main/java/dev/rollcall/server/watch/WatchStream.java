@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,7 @@ final class WatchStream implements WatchRequests {
   private final ConcurrentLinkedQueue<WatchRequest> inbox = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<MessageSource> woken = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean queued = new AtomicBoolean();
+  private final AtomicInteger progressRequests = new AtomicInteger();
   private volatile boolean isCancelled;
   private volatile boolean halfClosed;
   private volatile boolean allDue;
@@ -63,6 +66,7 @@ final class WatchStream implements WatchRequests {
 
   private long acknowledged;
   private boolean ended;
+  private int progressDue;
 
   private WatchStream(WatchPump pump, long number, Caller caller, WatchClient client) {
     this.pump = pump;
@@ -88,6 +92,12 @@ final class WatchStream implements WatchRequests {
   @Override
   public void take(WatchRequest request) {
     inbox.add(request);
+    due();
+  }
+
+  @Override
+  public void requestProgress() {
+    progressRequests.incrementAndGet();
     due();
   }
 
@@ -165,7 +175,13 @@ final class WatchStream implements WatchRequests {
     if (isCancelled) {
       over();
     }
+    // Before the inbox, so that the watches that were requested earlier are included.
+    int askedForProgress = progressRequests.getAndSet(0);
     readInbox();
+    if (askedForProgress > 0 && !ended) {
+      progressDue += askedForProgress;
+      groups.forEach(this::enqueue);
+    }
     if (mustRecheckRights) {
       mustRecheckRights = false;
       recheckAllRights();
@@ -185,6 +201,9 @@ final class WatchStream implements WatchRequests {
         left--;
         enqueue(source);
       }
+    }
+    if (!ended && progressDue > 0 && due.isEmpty() && client.isReady()) {
+      sendProgress();
     }
     if (!ended && halfClosed && inbox.isEmpty() && watches.isEmpty()) {
       over();
@@ -253,6 +272,24 @@ final class WatchStream implements WatchRequests {
   void isOver(Watch watch) {
     watch.over();
     remove(watch);
+  }
+
+  private void sendProgress() {
+    long reached = groups.stream().mapToLong(WatchGroup::idleRevision).min().orElse(0);
+    if (reached < 0) {
+      return; // a group reads the change log, and then wakes the stream
+    }
+    if (groups.stream().anyMatch(group -> group.delivered() > reached)) {
+      // One group has sent a change after another was idle; the answer would go back for the first.
+      groups.forEach(this::enqueue);
+      return;
+    }
+    if (!groups.isEmpty() && groups.stream().noneMatch(group -> group.beginsAfter(reached))) {
+      IntStream.range(0, progressDue).forEach(request -> client.progress(reached));
+    }
+    // Only now, so that a client that does not read its responses cannot request more.
+    client.request(progressDue);
+    progressDue = 0;
   }
 
   private boolean send(MessageSource source) {

@@ -54,6 +54,20 @@ final class EtcdErrors {
     return error(Status.Code.NOT_FOUND, "requested lease not found");
   }
 
+  static EtcdRefusal leaseExists() {
+    return error(Status.Code.FAILED_PRECONDITION, "lease already exists");
+  }
+
+  /** The error after which clients continue without a token. */
+  static EtcdRefusal authenticationNotEnabled() {
+    return error(Status.Code.FAILED_PRECONDITION, "authentication is not enabled");
+  }
+
+  static EtcdRefusal authenticationFailed() {
+    return error(
+        Status.Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
+  }
+
   static EtcdRefusal noLeader() {
     return error(Status.Code.UNAVAILABLE, "no leader");
   }
@@ -98,7 +112,7 @@ final class EtcdErrors {
         });
   }
 
-  private static EtcdRefusal of(Refusal refusal) {
+  static EtcdRefusal of(Refusal refusal) {
     return switch (refusal.reason()) {
       case LEASE_NOT_FOUND -> leaseNotFound();
       case COMPACTED -> compacted();

@@ -3,6 +3,7 @@ package dev.rollcall.server.gateway.etcd;
 import com.google.protobuf.ByteString;
 import dev.rollcall.server.request.Call;
 import dev.rollcall.server.request.Consistency;
+import dev.rollcall.server.request.OutcomeRefusals;
 import dev.rollcall.server.request.RequestHandler;
 import dev.rollcall.store.access.Need;
 import dev.rollcall.store.access.Right;
@@ -39,19 +40,20 @@ final class EtcdLeases {
   }
 
   CompletableFuture<LeaseGrantResponse> grant(Call call, LeaseGrantRequest request) {
-    if (request.getID() != 0) {
-      throw EtcdErrors.unsupported("lease ids chosen by clients");
-    }
     long millis = TimeUnit.SECONDS.toMillis(Math.max(1, request.getTTL()));
     return handler
-        .submit(
-            call, Request.of(new Command.GrantLease(namespace, millis)), Outcome.LeaseGranted.class)
-        .thenApply(granted ->
-            LeaseGrantResponse.newBuilder()
-                .setHeader(headers.at(granted.revision()))
-                .setID(granted.leaseId())
-                .setTTL(seconds(granted.ttlMillis()))
-                .build());
+        .submit(call, Request.of(new Command.GrantLease(namespace, millis, request.getID())))
+        .thenApply(outcome ->
+            switch (outcome) {
+              case Outcome.LeaseGranted granted ->
+                  LeaseGrantResponse.newBuilder()
+                      .setHeader(headers.at(granted.revision()))
+                      .setID(granted.leaseId())
+                      .setTTL(seconds(granted.ttlMillis()))
+                      .build();
+              case Outcome.LeaseExists exists -> throw EtcdErrors.leaseExists();
+              default -> throw EtcdErrors.of(OutcomeRefusals.of(outcome));
+            });
   }
 
   CompletableFuture<LeaseRevokeResponse> revoke(Call call, LeaseRevokeRequest request) {

@@ -51,12 +51,16 @@ final class EtcdMembers {
   }
 
   CompletableFuture<StatusResponse> status(Call call, StatusRequest request) {
+    // etcdctl divides by the size.
+    long bytes = Math.max(1, node.stateBytes().getAsLong());
     return node.status()
         .apply(call)
         .thenApply(known ->
             StatusResponse.newBuilder()
                 .setHeader(headers.at(known.getHeader().getRevision()))
                 .setVersion(VERSION)
+                .setDbSize(bytes)
+                .setDbSizeInUse(bytes)
                 .setLeader(
                     known.getLeaderId().isEmpty() ? 0 : EtcdHeaders.number(known.getLeaderId()))
                 .setRaftIndex(known.getCommitIndex())

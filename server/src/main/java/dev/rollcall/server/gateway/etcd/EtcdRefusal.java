@@ -18,6 +18,10 @@ final class EtcdRefusal extends RuntimeException {
     return code;
   }
 
+  Status status() {
+    return code.toStatus().withDescription(getMessage());
+  }
+
   /** Returns the exception that gRPC sends to the client. */
   RuntimeException toGrpc() {
     return StatusMapper.exception(code, String.valueOf(getMessage()));

@@ -2,7 +2,10 @@ package dev.rollcall.server.gateway.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
@@ -15,10 +18,13 @@ import dev.rollcall.server.gateway.http.HttpRoutes;
 import dev.rollcall.server.gateway.http.WatchInbox;
 import dev.rollcall.server.request.Call;
 import dev.rollcall.server.request.Credential;
+import dev.rollcall.server.request.Refusal;
 import dev.rollcall.server.request.RequestHandler;
+import dev.rollcall.store.instance.InvalidRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
@@ -26,11 +32,13 @@ import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Status;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
@@ -39,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** etcd's services as JSON, below {@code /v3}. */
 final class EtcdRoutes implements HttpRoutes {
@@ -46,7 +55,10 @@ final class EtcdRoutes implements HttpRoutes {
   private static final String PREFIX = "v3";
   private static final String WATCH = "watch";
 
-  /** After this time without an event, a line break is sent to detect a closed connection. */
+  /** A larger response to a range is printed key by key, while the client reads it. */
+  private static final int PRINTED_BYTES_MAX = 1 << 20;
+
+  /** After this time without an event, a watch checks whether its client is still there. */
   private static final long SILENCE_SECONDS = 10;
 
   /** Omits default values, as etcd does: clients test whether a field is present. */
@@ -107,42 +119,74 @@ final class EtcdRoutes implements HttpRoutes {
   }
 
   @Override
-  public Optional<HttpAnswer> answer(HttpCall call) {
+  public Optional<Call> registryCall(HttpCall call) {
+    return isOwn(call) ? Optional.of(withBareToken(call)) : Optional.empty();
+  }
+
+  @Override
+  public Optional<HttpAnswer> refusal(HttpCall call, Refusal refusal) {
+    return isOwn(call) ? Optional.of(refusal(EtcdErrors.of(refusal))) : Optional.empty();
+  }
+
+  private boolean isOwn(HttpCall call) {
+    return name(call).equals(WATCH) || methods.containsKey(name(call));
+  }
+
+  /** Returns the path below the prefix; empty for other paths. */
+  private static String name(HttpCall call) {
     List<String> path = call.path();
-    if (path.equals(List.of("version"))) {
+    return path.isEmpty() || !path.getFirst().equals(PREFIX)
+        ? ""
+        : String.join("/", path.subList(1, path.size()));
+  }
+
+  @Override
+  public Optional<HttpAnswer> answer(HttpCall call) {
+    if (call.path().equals(List.of("version"))) {
       return Optional.of(
           HttpAnswer.of(
               200,
               HttpAnswer.JSON,
               "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\"}".formatted(EtcdMembers.VERSION)));
     }
-    if (path.size() < 2 || !path.getFirst().equals(PREFIX)) {
+    if (!isOwn(call)) {
       return Optional.empty();
     }
-    String name = String.join("/", path.subList(1, path.size()));
-    Method<?, ?> method = methods.get(name);
-    if (!name.equals(WATCH) && method == null) {
-      return Optional.empty();
-    }
+    Method<?, ?> method = methods.get(name(call));
     if (!call.method().equals("POST")) {
       return Optional.of(refusal(new EtcdRefusal(Status.Code.UNIMPLEMENTED, "use POST")));
     }
     try {
       return Optional.of(method == null ? watch(call) : answer(call, method));
-    } catch (CompletionException | EtcdRefusal e) {
+    } catch (CompletionException | EtcdRefusal | InvalidRequest e) {
       return Optional.of(refusal(EtcdErrors.of(e)));
     }
   }
 
   private static HttpAnswer answer(HttpCall call, Method<?, ?> method) {
-    Message answer = method.answer(registryCall(call), call);
+    Message answer = method.answer(withBareToken(call), call);
+    if (answer instanceof RangeResponse range && range.getSerializedSize() > PRINTED_BYTES_MAX) {
+      return HttpAnswer.stream(HttpAnswer.JSON, out -> write(range, out));
+    }
     String json = print(answer);
     return HttpAnswer.of(
         200, HttpAnswer.JSON, method.isStream() ? "{\"result\":%s}\n".formatted(json) : json);
   }
 
+  private static void write(RangeResponse range, OutputStream response) throws IOException {
+    var out = new BufferedOutputStream(response);
+    String withoutKeys = print(range.toBuilder().clearKvs());
+    String before = withoutKeys.substring(0, withoutKeys.length() - 1) + ",\"kvs\":[";
+    for (KeyValue key : range.getKvsList()) {
+      out.write((before + print(key)).getBytes(UTF_8));
+      before = ",";
+    }
+    out.write("]}".getBytes(UTF_8));
+    out.flush();
+  }
+
   /** Returns the caller. The header may contain its token without a scheme such as Bearer. */
-  private static Call registryCall(HttpCall call) {
+  private static Call withBareToken(HttpCall call) {
     Call registryCall = call.registryCall(PROTOCOL);
     return call.header("Authorization")
         .map(String::strip)
@@ -205,8 +249,31 @@ final class EtcdRoutes implements HttpRoutes {
     WatchTranslation translation = services.watches();
     var watch =
         new WatchInbox(
-            handler, registryCall(call).caller(), translation.create(request.getCreateRequest()));
+            handler,
+            withBareToken(call).caller(),
+            translation.create(request.getCreateRequest(), watchId(call)));
     return HttpAnswer.stream(HttpAnswer.JSON, new Events(watch, translation));
+  }
+
+  /** Reads the field {@code watch_id}, which the generated messages do not have; 0 if absent. */
+  private static long watchId(HttpCall call) {
+    JsonObject body = JsonParser.parseString(new String(call.body(), UTF_8)).getAsJsonObject();
+    JsonElement id =
+        field(body, "create_request", "createRequest")
+            .flatMap(create -> field(create.getAsJsonObject(), "watch_id", "watchId"))
+            .orElse(new JsonPrimitive(0));
+    try {
+      return Long.parseLong(id.isJsonPrimitive() ? id.getAsString() : "");
+    } catch (NumberFormatException e) {
+      throw new EtcdRefusal(Status.Code.INVALID_ARGUMENT, "watch_id must be a whole number");
+    }
+  }
+
+  private static Optional<JsonElement> field(JsonObject object, String... names) {
+    return Stream.of(names)
+        .map(object::get)
+        .filter(it -> it != null && !it.isJsonNull())
+        .findFirst();
   }
 
   /** The responses of a watch, one in each line. */
@@ -214,6 +281,12 @@ final class EtcdRoutes implements HttpRoutes {
       implements HttpAnswer.Streamed {
     @Override
     public void writeTo(OutputStream out) throws IOException, InterruptedException {
+      writeTo(out, () -> false);
+    }
+
+    @Override
+    public void writeTo(OutputStream out, HttpAnswer.Client client)
+        throws IOException, InterruptedException {
       boolean isOver = false;
       while (!isOver) {
         try {
@@ -226,7 +299,7 @@ final class EtcdRoutes implements HttpRoutes {
             }
           }
         } catch (TimeoutException e) {
-          out.write('\n');
+          isOver = client.isGone(); // clients parse even a line break as JSON
         } catch (EtcdRefusal e) {
           isOver = true; // the client reconnects
         }

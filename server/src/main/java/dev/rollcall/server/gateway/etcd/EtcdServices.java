@@ -5,6 +5,7 @@ import dev.rollcall.server.api.CallDeadline;
 import dev.rollcall.server.api.GrpcMethods;
 import dev.rollcall.server.api.KeepAliveStream;
 import dev.rollcall.server.api.OpenStreams;
+import dev.rollcall.server.api.ProtocolErrors;
 import dev.rollcall.server.api.UnaryMethod;
 import dev.rollcall.server.gateway.spi.Endpoints;
 import dev.rollcall.server.gateway.spi.NodeMessages;
@@ -34,8 +35,10 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,20 +62,26 @@ public final class EtcdServices {
 
   /** Opens the services for gRPC, and as JSON for HTTP. */
   public static Endpoints open(NodeParts parts) {
-    var services = new EtcdServices(parts.handler(), parts.clock(), parts.node());
+    var services =
+        new EtcdServices(
+            parts.handler(),
+            parts.clock(),
+            parts.node(),
+            parts.streams().unreadResponses().responseBytesMax());
     return Endpoints.NONE
         .withHttp(new EtcdRoutes(services, parts.handler()))
         .withGrpc(services.grpc(parts.streams()));
   }
 
-  private EtcdServices(RequestHandler handler, Clock clock, NodeMessages node) {
+  private EtcdServices(
+      RequestHandler handler, Clock clock, NodeMessages node, long responseBytesMax) {
     this.handler = handler;
     this.clock = clock;
     this.node = node;
     headers =
         new EtcdHeaders(
             EtcdHeaders.number(node.clusterId()), EtcdHeaders.number(node.nodeId()), node.term());
-    keys = new EtcdKeys(handler, headers, NAMESPACE);
+    keys = new EtcdKeys(handler, headers, NAMESPACE, responseBytesMax);
     leases = new EtcdLeases(handler, headers, NAMESPACE);
     members = new EtcdMembers(headers, node);
     var queues = new EtcdQueues(handler, clock, NAMESPACE, node.historyId());
@@ -81,7 +90,9 @@ public final class EtcdServices {
 
   private List<ServerServiceDefinition> grpc(GrpcStreams streams) {
     return Stream.of(
-            streams.unreadResponses().limit(keyService().definition(), KVGrpc.getRangeMethod()),
+            streams
+                .unreadResponses()
+                .limit(keyService().definition(), KVGrpc.getRangeMethod(), RangeStream.METHOD),
             streams.unreadStreams().limit(watchService().definition(), WatchGrpc.getWatchMethod()),
             leaseService(streams.keepAlives()).definition(),
             new Service(ClusterGrpc.getServiceDescriptor())
@@ -110,12 +121,24 @@ public final class EtcdServices {
   }
 
   private Service keyService() {
-    return new Service(KVGrpc.getServiceDescriptor())
-        .unary(KVGrpc.getRangeMethod(), keys::range)
-        .unary(KVGrpc.getPutMethod(), keys::put)
-        .unary(KVGrpc.getDeleteRangeMethod(), keys::delete)
-        .unary(KVGrpc.getTxnMethod(), keys::transact)
-        .unary(KVGrpc.getCompactMethod(), keys::compact);
+    var methods = new ArrayList<>(KVGrpc.getServiceDescriptor().getMethods());
+    methods.add(RangeStream.METHOD);
+    var descriptor =
+        ServiceDescriptor.newBuilder(KVGrpc.SERVICE_NAME)
+            .setSchemaDescriptor(KVGrpc.getServiceDescriptor().getSchemaDescriptor());
+    methods.forEach(descriptor::addMethod);
+    return new Service(descriptor.build())
+        .stream(
+                RangeStream.METHOD,
+                caller ->
+                    RangeStream.handler(request ->
+                        keys.find(
+                            new Call(caller, CallDeadline.nanos(clock)), request, found -> found)))
+            .unary(KVGrpc.getRangeMethod(), keys::range)
+            .unary(KVGrpc.getPutMethod(), keys::put)
+            .unary(KVGrpc.getDeleteRangeMethod(), keys::delete)
+            .unary(KVGrpc.getTxnMethod(), keys::transact)
+            .unary(KVGrpc.getCompactMethod(), keys::compact);
   }
 
   private Service leaseService(OpenStreams open) {
@@ -140,13 +163,31 @@ public final class EtcdServices {
   CompletableFuture<AuthenticateResponse> authenticate(Call call, AuthenticateRequest request) {
     var logIn =
         LogInRequest.newBuilder().setName(request.getName()).setPassword(request.getPassword());
-    return node.logIn()
-        .apply(call, logIn.build())
+    return CompletableFuture.completedFuture(logIn.build())
+        .thenCompose(it -> node.logIn().apply(call, it))
+        .exceptionally(thrown -> {
+          throw refusedLogIn(thrown);
+        })
         .thenApply(token ->
             AuthenticateResponse.newBuilder()
                 .setHeader(headers.at(handler.view(call.caller()).status().revision()))
                 .setToken(token.getToken())
                 .build());
+  }
+
+  /**
+   * Returns the error for a failed login. A right password gets a token in every access mode, so
+   * that its client continues to work once access is enforced.
+   */
+  private EtcdRefusal refusedLogIn(Throwable thrown) {
+    EtcdRefusal refusal = EtcdErrors.of(thrown);
+    if (refusal.code() != Status.Code.UNAUTHENTICATED
+        && refusal.code() != Status.Code.INVALID_ARGUMENT) {
+      return refusal;
+    }
+    return handler.view(Caller.NODE).access().isEnforced()
+        ? EtcdErrors.authenticationFailed()
+        : EtcdErrors.authenticationNotEnabled();
   }
 
   private ServerCallHandler<LeaseKeepAliveRequest, LeaseKeepAliveResponse> keepAlive(
@@ -173,7 +214,7 @@ public final class EtcdServices {
     <Q, A> Service unary(MethodDescriptor<Q, A> method, UnaryMethod<Q, A> body) {
       supported.add(method.getFullMethodName());
       methods.unary(
-          method,
+          ProtocolErrors.of(method, refusal -> EtcdErrors.of(refusal).status()),
           (call, request) -> {
             try {
               return body.answer(call, request)
@@ -209,9 +250,7 @@ public final class EtcdServices {
           caller ->
               (call, headers) -> {
                 EtcdRefusal refusal = EtcdErrors.unsupported(name);
-                call.close(
-                    refusal.code().toStatus().withDescription(refusal.getMessage()),
-                    new Metadata());
+                call.close(refusal.status(), new Metadata());
                 return new ServerCall.Listener<>() {};
               });
     }

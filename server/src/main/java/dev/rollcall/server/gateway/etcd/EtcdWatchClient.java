@@ -30,7 +30,6 @@ final class EtcdWatchClient implements WatchClient {
   private final Object connection;
   private final boolean needsLeader;
   private boolean isOver;
-  private int pendingProgress;
 
   private EtcdWatchClient(
       ServerCallStreamObserver<WatchResponse> call, WatchTranslation translation) {
@@ -68,16 +67,15 @@ final class EtcdWatchClient implements WatchClient {
     call.disableAutoRequest();
     var client = new EtcdWatchClient(call, translation);
     WatchRequests requests = handler.watch(caller, client);
-    call.setOnReadyHandler(() -> {
-      requests.ready();
-      client.sendProgress();
-    });
+    call.setOnReadyHandler(requests::ready);
     call.setOnCancelHandler(requests::cancel);
     return new StreamObserver<>() {
       @Override
       public void onNext(WatchRequest request) {
         try {
-          translation.toRegistry(request).ifPresentOrElse(requests::take, client::requestProgress);
+          translation
+              .toRegistry(request)
+              .ifPresentOrElse(requests::take, requests::requestProgress);
         } catch (RuntimeException e) {
           client.end(EtcdErrors.of(e));
           requests.cancel();
@@ -122,25 +120,12 @@ final class EtcdWatchClient implements WatchClient {
     }
   }
 
-  private synchronized void requestProgress() {
-    pendingProgress++;
-    sendProgress();
+  @Override
+  public void progress(long revision) {
+    answer(List.of(translation.progress(revision)));
   }
 
-  /**
-   * Sends the requested progress responses. The next request is read only after that: otherwise a
-   * client could request progress without reading the responses, and the server would buffer them
-   * all.
-   */
-  private synchronized void sendProgress() {
-    while (pendingProgress > 0 && !isOver && call.isReady()) {
-      pendingProgress--;
-      answer(List.of(translation.progress()));
-      call.request(1);
-    }
-  }
-
-  /** Sends responses. Synchronized, since progress and changes come from different threads. */
+  /** Sends responses. Synchronized, since another thread may end the call. */
   private synchronized void answer(List<WatchResponse> messages) {
     if (!isOver) {
       messages.forEach(call::onNext);
@@ -169,6 +154,6 @@ final class EtcdWatchClient implements WatchClient {
 
   @Override
   public void end(Refusal refusal) {
-    end(EtcdErrors.of(new dev.rollcall.server.request.Refused(refusal)));
+    end(EtcdErrors.of(refusal));
   }
 }

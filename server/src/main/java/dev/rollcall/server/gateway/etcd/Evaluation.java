@@ -16,19 +16,20 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
  * Evaluates the operations of a transaction in order. Each operation sees the effects of the
- * previous ones. Not thread-safe.
+ * previous ones; the comparisons of all levels see the keys before the transaction. Not
+ * thread-safe.
  */
 final class Evaluation {
-  private static final int OPERATIONS_MAX = 128;
 
   /**
    * The maximum number of keys that a transaction may read. It may have many operations, and each
@@ -41,29 +42,57 @@ final class Evaluation {
 
   private final KeyTransaction attempt;
   private final String namespace;
+  private final long responseBytesMax;
   private int keysRead;
+  private long responseBytes;
 
-  Evaluation(KeyTransaction attempt, String namespace) {
+  Evaluation(KeyTransaction attempt, String namespace, long responseBytesMax) {
+    this.responseBytesMax = responseBytesMax;
     this.attempt = attempt;
     this.namespace = namespace;
   }
 
+  /** Returns the keys of a range as the previous operations have left them. */
   private List<KeyEntry> entries(KeyRange range) {
+    if (range.isOne()) {
+      return counted(attempt.find(range.key()).stream().toList());
+    }
     var now = new TreeMap<String, KeyEntry>(KeyOrder.INSTANCE);
     range.entries(attempt.view(), namespace).forEach(entry -> now.put(entry.key(), entry));
-    attempt
-        .written()
-        .forEach((key, entry) -> {
-          if (range.contains(key)) {
-            now.remove(key);
-            entry.ifPresent(it -> now.put(key, it));
-          }
-        });
-    keysRead += 1 + now.size();
+    String prefix = range.prefix();
+    attempt.written().tailMap(prefix).entrySet().stream()
+        .takeWhile(written -> written.getKey().startsWith(prefix))
+        .filter(written -> range.contains(written.getKey()))
+        .forEach(written ->
+            now.compute(written.getKey(), (key, old) -> written.getValue().orElse(null)));
+    return counted(List.copyOf(now.values()));
+  }
+
+  private List<KeyEntry> counted(List<KeyEntry> read) {
+    countKeys(read.size());
+    return read;
+  }
+
+  private void countKeys(int keys) {
+    keysRead += 1 + keys;
     if (keysRead > KEYS_READ_MAX) {
       throw EtcdErrors.tooLarge("a transaction can read at most %d keys".formatted(KEYS_READ_MAX));
     }
-    return List.copyOf(now.values());
+  }
+
+  /** Adds the keys of a range to the response, as they are when the transaction is executed. */
+  private void report(KeyRange range, long bytes) {
+    responseBytes += bytes;
+    if (responseBytes > responseBytesMax) {
+      throw EtcdErrors.tooLarge(
+          "the response to a transaction is limited to %d bytes: set a limit"
+              .formatted(responseBytesMax));
+    }
+    if (range.isOne()) {
+      attempt.reportKey(range.key());
+    } else {
+      attempt.reportKeys(range.prefix());
+    }
   }
 
   /**
@@ -85,11 +114,7 @@ final class Evaluation {
     }
     var range = new KeyRange(request.getKey(), request.getRangeEnd());
     RangeResult result = RangeResult.of(request, entries(range));
-    if (range.isOne()) {
-      requireUnchanged(range, result.entries());
-    } else {
-      attempt.reportKeys(range.prefix());
-    }
+    report(range, result.bytes());
     return commit ->
         result.answer(revision -> revision == KeyTransaction.PENDING ? commit : revision);
   }
@@ -101,14 +126,11 @@ final class Evaluation {
     if (isKept && previous.isEmpty()) {
       throw EtcdErrors.keyNotFound();
     }
-    if (request.getIgnoreValue() && !request.getValue().isEmpty()) {
-      throw EtcdErrors.valueProvided();
-    }
-    if (request.getIgnoreLease() && request.getLease() != 0) {
-      throw EtcdErrors.leaseProvided();
-    }
-    if (isKept || request.getPrevKv()) {
+    if (isKept) {
       var unused = attempt.dependOn(range.key());
+    }
+    if (request.getPrevKv()) {
+      report(range, previous.map(KeyEntry::bytes).orElse(0));
     }
     attempt.put(
         range.key(),
@@ -125,12 +147,22 @@ final class Evaluation {
 
   LongFunction<DeleteRangeResponse.Builder> delete(DeleteRangeRequest request) {
     var range = new KeyRange(request.getKey(), request.getRangeEnd());
+    if (range.isPrefix() && !request.getPrevKv()) {
+      int deleted = attempt.deleteAll(range.prefix());
+      countKeys(deleted);
+      return commit -> DeleteRangeResponse.newBuilder().setDeleted(deleted);
+    }
     List<KeyEntry> found = entries(range);
+    long bytes = request.getPrevKv() ? found.stream().mapToLong(KeyEntry::bytes).sum() : 0;
     if (range.isPrefix()) {
-      attempt.reportKeys(range.prefix());
+      report(range, bytes);
       attempt.deleteAll(range.prefix());
     } else {
-      requireUnchanged(range, found);
+      if (range.isOne() && !found.isEmpty()) {
+        report(range, bytes);
+      } else {
+        requireUnchanged(range, found);
+      }
       found.forEach(entry -> attempt.delete(entry.key()));
     }
     return commit -> {
@@ -142,13 +174,29 @@ final class Evaluation {
     };
   }
 
+  /** Evaluates a transaction that follows the {@link TxnRules}. */
   LongFunction<TxnResponse.Builder> transact(TxnRequest request) {
-    requireValid(request.getCompareCount(), request.getSuccessList());
-    requireValid(request.getCompareCount(), request.getFailureList());
+    var decisions = new ArrayDeque<Boolean>();
+    decide(request, decisions);
+    return run(request, decisions);
+  }
+
+  /** Adds whether the comparisons hold, for a transaction and for those in its chosen branch. */
+  private void decide(TxnRequest request, Queue<Boolean> decisions) {
     boolean holds = request.getCompareList().stream().allMatch(this::holds);
+    decisions.add(holds);
+    for (RequestOp operation : holds ? request.getSuccessList() : request.getFailureList()) {
+      if (operation.hasRequestTxn()) {
+        decide(operation.getRequestTxn(), decisions);
+      }
+    }
+  }
+
+  private LongFunction<TxnResponse.Builder> run(TxnRequest request, Queue<Boolean> decisions) {
+    boolean holds = decisions.remove();
     var answers = new ArrayList<LongFunction<ResponseOp>>();
     for (RequestOp operation : holds ? request.getSuccessList() : request.getFailureList()) {
-      answers.add(run(operation));
+      answers.add(run(operation, decisions));
     }
     return commit -> {
       var answer = TxnResponse.newBuilder().setSucceeded(holds);
@@ -157,28 +205,7 @@ final class Evaluation {
     };
   }
 
-  private static void requireValid(int compares, List<RequestOp> operations) {
-    if (compares > OPERATIONS_MAX || operations.size() > OPERATIONS_MAX) {
-      throw EtcdErrors.tooManyOperations();
-    }
-    var put = new HashSet<ByteString>();
-    for (RequestOp operation : operations) {
-      if (operation.hasRequestPut() && !put.add(operation.getRequestPut().getKey())) {
-        throw EtcdErrors.duplicateKey();
-      }
-    }
-    for (RequestOp operation : operations) {
-      if (operation.hasRequestDeleteRange()) {
-        DeleteRangeRequest delete = operation.getRequestDeleteRange();
-        var range = new KeyRange(delete.getKey(), delete.getRangeEnd());
-        if (put.stream().map(ByteString::toStringUtf8).anyMatch(range::contains)) {
-          throw EtcdErrors.duplicateKey();
-        }
-      }
-    }
-  }
-
-  private LongFunction<ResponseOp> run(RequestOp operation) {
+  private LongFunction<ResponseOp> run(RequestOp operation, Queue<Boolean> decisions) {
     return switch (operation.getRequestCase()) {
       case REQUEST_RANGE -> {
         var answer = range(operation.getRequestRange());
@@ -202,7 +229,7 @@ final class Evaluation {
                 .build();
       }
       case REQUEST_TXN -> {
-        var answer = transact(operation.getRequestTxn());
+        var answer = run(operation.getRequestTxn(), decisions);
         yield commit ->
             ResponseOp.newBuilder()
                 .setResponseTxn(answer.apply(commit).setHeader(ResponseHeader.getDefaultInstance()))
@@ -223,7 +250,7 @@ final class Evaluation {
    */
   private boolean holds(io.etcd.jetcd.api.Compare compare) {
     var range = new KeyRange(compare.getKey(), compare.getRangeEnd());
-    List<KeyEntry> found = entries(range);
+    List<KeyEntry> found = counted(range.entries(attempt.preparedView(), namespace));
     requireUnchanged(range, found);
     boolean isOfValue = compare.getTarget() == io.etcd.jetcd.api.Compare.CompareTarget.VALUE;
     return found.isEmpty()
@@ -237,19 +264,14 @@ final class Evaluation {
           case VALUE ->
               ByteString.unsignedLexicographicalComparator()
                   .compare(entry.value(), compare.getValue());
-          case CREATE -> Long.compare(toEtcdRevision(entry.createRevision()), operand(compare));
-          case MOD -> Long.compare(toEtcdRevision(entry.modRevision()), operand(compare));
+          case CREATE ->
+              Long.compare(EtcdHeaders.toEtcdRevision(entry.createRevision()), operand(compare));
+          case MOD ->
+              Long.compare(EtcdHeaders.toEtcdRevision(entry.modRevision()), operand(compare));
           case UNRECOGNIZED -> Long.compare(entry.leaseId(), operand(compare));
           default -> Long.compare(entry.version(), operand(compare));
         };
     return holds(compare.getResult(), order);
-  }
-
-  /** Converts a revision to etcd's. A pending revision is higher than any other. */
-  private static long toEtcdRevision(long revision) {
-    return revision == KeyTransaction.PENDING
-        ? KeyTransaction.PENDING
-        : EtcdHeaders.toEtcdRevision(revision);
   }
 
   private static long operand(io.etcd.jetcd.api.Compare compare) {

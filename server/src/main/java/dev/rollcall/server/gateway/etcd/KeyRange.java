@@ -133,8 +133,11 @@ record KeyRange(ByteString from, ByteString end) {
   }
 
   boolean contains(String key) {
+    return contains(ByteString.copyFromUtf8(key));
+  }
+
+  boolean contains(ByteString bytes) {
     var order = ByteString.unsignedLexicographicalComparator();
-    var bytes = ByteString.copyFromUtf8(key);
     return isOne()
         ? bytes.equals(from)
         : order.compare(from, bytes) <= 0 && (isOpen() || order.compare(bytes, end) < 0);
@@ -150,11 +153,12 @@ record KeyRange(ByteString from, ByteString end) {
     // Clients that read in pages start the next page at the last key followed by a zero byte.
     var after =
         Optional.of(text(from)).filter(it -> from.equals(ByteString.copyFromUtf8(it + '\0')));
+    boolean isWholePrefix = isPrefix();
     KeyPage page;
     do {
       page = view.keys(namespace, prefix, after, PAGE_SIZE);
       for (KeyEntry entry : page.entries()) {
-        if (contains(entry.key())) {
+        if (isWholePrefix || contains(entry.key())) {
           entries.add(entry);
         }
         after = Optional.of(entry.key());

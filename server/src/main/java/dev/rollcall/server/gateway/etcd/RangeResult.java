@@ -20,7 +20,7 @@ import java.util.function.LongUnaryOperator;
  * @param hasMore whether the limit has cut off further keys
  */
 record RangeResult(List<KeyEntry> entries, int count, boolean hasMore, boolean isKeysOnly) {
-  private static final int ANSWER_BYTES_MAX = 4 << 20;
+  /** The bytes that a key needs in a response, in addition to its name and value. */
   private static final int KEY_BYTES = 64;
 
   static RangeResult of(RangeRequest request, List<KeyEntry> found) {
@@ -38,13 +38,44 @@ record RangeResult(List<KeyEntry> entries, int count, boolean hasMore, boolean i
                     request.getMinCreateRevision(),
                     request.getMaxCreateRevision()))
             .toList();
-    if (request.getSortOrder() != SortOrder.NONE || request.getSortTarget() != SortTarget.KEY) {
+    if (!isInOrderOfKeys(request)) {
       chosen = chosen.stream().sorted(order(request)).toList();
     }
     int limit = Math.clamp(request.getLimit(), 0, Integer.MAX_VALUE);
     boolean hasMore = limit > 0 && chosen.size() > limit;
     return new RangeResult(
         hasMore ? chosen.subList(0, limit) : chosen, found.size(), hasMore, request.getKeysOnly());
+  }
+
+  /** Returns whether a request returns keys in ascending order, so that it can be continued. */
+  static boolean isInOrderOfKeys(RangeRequest request) {
+    return request.getSortOrder() != SortOrder.DESCEND && request.getSortTarget() == SortTarget.KEY;
+  }
+
+  /** An upper bound of the size of the response's keys. */
+  long bytes() {
+    return entries.stream().mapToLong(this::bytes).sum();
+  }
+
+  private int bytes(KeyEntry entry) {
+    return KEY_BYTES + entry.bytes() - (isKeysOnly ? entry.value().size() : 0);
+  }
+
+  /** Returns the first keys within this size, but at least one. */
+  RangeResult first(long bytesMax) {
+    long bytes = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += bytes(entries.get(i));
+      if (bytes > bytesMax && i > 0) {
+        return new RangeResult(entries.subList(0, i), count, true, isKeysOnly);
+      }
+    }
+    return this;
+  }
+
+  /** Returns the result without this number of first keys. */
+  RangeResult after(int keys) {
+    return new RangeResult(entries.subList(keys, entries.size()), count, hasMore, isKeysOnly);
   }
 
   private static boolean isWithin(long revision, long min, long max) {
@@ -74,17 +105,10 @@ record RangeResult(List<KeyEntry> entries, int count, boolean hasMore, boolean i
    * Returns the response without its header.
    *
    * @param revisions replaces pending revisions by that of the commit
-   * @throws EtcdRefusal if the response is too large
    */
   RangeResponse.Builder answer(LongUnaryOperator revisions) {
     var answer = RangeResponse.newBuilder().setCount(count).setMore(hasMore);
-    long bytes = 0;
     for (KeyEntry entry : entries) {
-      bytes += KEY_BYTES + (isKeysOnly ? entry.key().length() : entry.bytes());
-      if (bytes > ANSWER_BYTES_MAX) {
-        throw EtcdErrors.tooLarge(
-            "a response is limited to %d bytes: set a limit".formatted(ANSWER_BYTES_MAX));
-      }
       answer.addKvs(toKeyValue(isKeysOnly ? entry.withoutValue() : entry, revisions));
     }
     return answer;

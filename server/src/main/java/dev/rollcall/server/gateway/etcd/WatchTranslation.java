@@ -1,6 +1,7 @@
 package dev.rollcall.server.gateway.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.rollcall.store.instance.InvalidRequest;
 import dev.rollcall.v1.CancelWatch;
 import dev.rollcall.v1.ChangedRevision;
 import dev.rollcall.v1.CreateWatch;
@@ -32,6 +33,9 @@ final class WatchTranslation {
   /** The watch id in responses that belong to no watch. */
   private static final long NONE = -1;
 
+  /** The field {@code watch_id} of a request, which the generated messages do not have. */
+  private static final int FIELD_WATCH_ID = 7;
+
   /**
    * Reasons of canceled watches. Clients compare these texts exactly, and log in again after the
    * first.
@@ -52,20 +56,29 @@ final class WatchTranslation {
    */
   private final ByteString historyId;
 
-  /** Watches by the registry's watch id, which is etcd's plus 1. */
+  /** Watches by the registry's watch id, which is never used again. */
   private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
 
+  /** The registry's ids of the watches, by the ids that the client knows. */
+  private final Map<Long, Long> registryIds = new ConcurrentHashMap<>();
+
   private long lastId;
+  private long nextClientId;
 
   /** A watch, and the events of a revision that is not complete yet. */
   private static final class Watch {
+    private final long clientId;
     private final WatchCreateRequest request;
     private final KeyRange range;
     private final List<Event> pendingEvents = new ArrayList<>();
     private boolean isCreated;
-    private volatile long delivered;
+    private long delivered;
 
-    Watch(WatchCreateRequest request) {
+    /** The reason why the watch is refused; empty if it is valid. */
+    private String refusal = "";
+
+    Watch(long clientId, WatchCreateRequest request) {
+      this.clientId = clientId;
       this.request = request;
       ByteString from = request.getKey();
       range = new KeyRange(from.isEmpty() ? FIRST_KEY : from, request.getRangeEnd());
@@ -78,35 +91,58 @@ final class WatchTranslation {
     this.historyId = historyId;
   }
 
-  /**
-   * Translates a request to the registry's; empty for a progress request, which {@link #progress}
-   * answers.
-   */
+  /** Translates a request to the registry's; empty for a progress request. */
   Optional<dev.rollcall.v1.WatchRequest> toRegistry(WatchRequest request) {
     var translated = dev.rollcall.v1.WatchRequest.newBuilder();
     return switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST ->
           Optional.of(translated.setCreate(create(request.getCreateRequest())).build());
       case CANCEL_REQUEST -> {
-        long id = request.getCancelRequest().getWatchId() + 1;
-        yield Optional.of(translated.setCancel(CancelWatch.newBuilder().setWatchId(id)).build());
+        Long id = registryIds.remove(request.getCancelRequest().getWatchId());
+        var cancel = CancelWatch.newBuilder().setWatchId(id == null ? 0 : id);
+        yield Optional.of(translated.setCancel(cancel).build());
       }
-      case PROGRESS_REQUEST, REQUESTUNION_NOT_SET -> Optional.empty();
+      // No watch has the id 0, so the request is ignored, as in etcd.
+      case REQUESTUNION_NOT_SET ->
+          Optional.of(translated.setCancel(CancelWatch.getDefaultInstance()).build());
+      case PROGRESS_REQUEST -> Optional.empty();
     };
   }
 
-  CreateWatch create(WatchCreateRequest request) {
-    var watch = new Watch(request);
-    watches.put(++lastId, watch);
+  private CreateWatch create(WatchCreateRequest request) {
+    List<Long> chosen = request.getUnknownFields().getField(FIELD_WATCH_ID).getVarintList();
+    return create(request, chosen.isEmpty() ? 0 : chosen.getLast());
+  }
+
+  /**
+   * Translates the creation of a watch. An invalid one becomes a watch without a key, which the
+   * registry refuses: so the client gets its responses in order, and only as fast as it reads.
+   *
+   * @param chosenId the id that the client has chosen; 0 for none
+   */
+  CreateWatch create(WatchCreateRequest request, long chosenId) {
+    var watch = new Watch(chosenId == 0 ? unusedClientId() : chosenId, request);
     var create =
         CreateWatch.newBuilder()
-            .setWatchId(lastId)
+            .setWatchId(++lastId)
             .setNamespace(namespace)
             .setMode(WatchMode.WATCH_MODE_CHANGES)
-            .setScope(
-                watch.range.isOne() ? WatchScope.WATCH_SCOPE_KEY : WatchScope.WATCH_SCOPE_KEYS)
-            .setKey(watch.range.prefix())
+            .setScope(WatchScope.WATCH_SCOPE_KEY)
             .setPreviousValues(request.getPrevKv());
+    try {
+      String key = watch.range.prefix();
+      if (registryIds.putIfAbsent(watch.clientId, lastId) == null) {
+        create
+            .setKey(key)
+            .setScope(
+                watch.range.isOne() ? WatchScope.WATCH_SCOPE_KEY : WatchScope.WATCH_SCOPE_KEYS);
+      } else {
+        watch.refusal = "mvcc: duplicate watch ID provided on the WatchStream";
+      }
+    } catch (InvalidRequest e) {
+      watch.refusal = String.valueOf(e.getMessage());
+    }
+    watches.put(lastId, watch);
     if (request.getStartRevision() > 0) {
       long startRevision = Math.max(1, request.getStartRevision() - 1);
       create.setStartRevision(startRevision).setHistoryId(historyId);
@@ -114,9 +150,15 @@ final class WatchTranslation {
     return create.build();
   }
 
+  private long unusedClientId() {
+    while (registryIds.containsKey(nextClientId)) {
+      nextClientId++;
+    }
+    return nextClientId++;
+  }
+
   /** Returns a progress response: all watches have received everything up to its revision. */
-  WatchResponse progress() {
-    long revision = watches.values().stream().mapToLong(watch -> watch.delivered).min().orElse(0);
+  WatchResponse progress(long revision) {
     return WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(NONE).build();
   }
 
@@ -142,7 +184,7 @@ final class WatchTranslation {
       case CREATED -> {
         watch.isCreated = true;
         watch.delivered = message.getCreated().getHeader().getRevision();
-        responses.add(response(id, watch.delivered).setCreated(true).build());
+        responses.add(response(watch, watch.delivered).setCreated(true).build());
       }
       case CHANGES -> {
         message.getChanges().getRevisionsList().forEach(revision -> add(watch, revision));
@@ -151,7 +193,8 @@ final class WatchTranslation {
         if (!last.getMore()) { // all events of a revision are sent in one response
           watch.delivered = last.getRevision();
           if (!watch.pendingEvents.isEmpty()) {
-            responses.add(response(id, watch.delivered).addAllEvents(watch.pendingEvents).build());
+            responses.add(
+                response(watch, watch.delivered).addAllEvents(watch.pendingEvents).build());
             watch.pendingEvents.clear();
           }
         }
@@ -159,18 +202,19 @@ final class WatchTranslation {
       case PROGRESS -> {
         watch.delivered = message.getProgress().getRevision();
         if (watch.request.getProgressNotify()) {
-          responses.add(response(id, watch.delivered).build());
+          responses.add(response(watch, watch.delivered).build());
         }
       }
       case CANCELED -> {
         watches.remove(id);
-        WatchResponse last = canceled(id, watch, message.getCanceled());
+        registryIds.remove(watch.clientId, id);
+        WatchResponse last = canceled(watch, message.getCanceled());
         if (watch.isCreated) {
           responses.add(last);
-        } else if (PERMISSION_ERRORS.containsKey(message.getCanceled().getReason())) {
+        } else if (!last.getCancelReason().isEmpty() && last.getCompactRevision() == 0) {
           responses.add(last.toBuilder().setCreated(true).setWatchId(NONE).build());
         } else {
-          responses.add(response(id, watch.delivered).setCreated(true).build());
+          responses.add(response(watch, watch.delivered).setCreated(true).build());
           responses.add(last);
         }
       }
@@ -178,12 +222,15 @@ final class WatchTranslation {
     }
   }
 
-  private WatchResponse.Builder response(long id, long revision) {
-    return WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(id - 1);
+  private WatchResponse.Builder response(Watch watch, long revision) {
+    return WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(watch.clientId);
   }
 
-  private WatchResponse canceled(long id, Watch watch, WatchCanceled canceled) {
-    var answer = response(id, Math.max(watch.delivered, canceled.getHeader().getRevision()));
+  private WatchResponse canceled(Watch watch, WatchCanceled canceled) {
+    var answer = response(watch, Math.max(watch.delivered, canceled.getHeader().getRevision()));
+    if (!watch.refusal.isEmpty()) {
+      return answer.setCanceled(true).setCancelReason(watch.refusal).build();
+    }
     return switch (canceled.getReason()) {
       case ERROR_REASON_UNSPECIFIED -> answer.setCanceled(true).build();
       case COMPACTED ->

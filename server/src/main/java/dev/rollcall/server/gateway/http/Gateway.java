@@ -217,14 +217,26 @@ public final class Gateway extends Handler.Abstract implements NonBlockingHandle
     try (var body = new Body(isLogIn ? LOG_IN_BYTES_MAX : limits.bodyBytesMax())) {
       try {
         if (!isLogIn) {
-          admission.accept(call.registryCall(PROTOCOL));
+          admission.accept(registryCall(call));
         }
       } catch (Refused e) {
         body.discard(request, call.deadlineNanos());
         throw e;
       }
       return route(call.withBody(body.read(request, call.deadlineNanos()), body::count));
+    } catch (Refused e) {
+      return protocols.stream()
+          .flatMap(routes -> routes.refusal(call, e.refusal()).stream())
+          .findFirst()
+          .orElseThrow(() -> e);
     }
+  }
+
+  private Call registryCall(HttpCall call) {
+    return protocols.stream()
+        .flatMap(routes -> routes.registryCall(call).stream())
+        .findFirst()
+        .orElseGet(() -> call.registryCall(PROTOCOL));
   }
 
   private static HttpAnswer orError(Request request, Supplier<HttpAnswer> answer) {
@@ -333,7 +345,7 @@ public final class Gateway extends Handler.Abstract implements NonBlockingHandle
       if (hasRoom && !isHead) {
         var out =
             new StreamOutput(new FairOutput(Content.Sink.asOutputStream(response)), streamMemory);
-        streamed.writeTo(out);
+        streamed.writeTo(out, new ConnectionProbe(response.getRequest()));
         out.flush();
       }
     } catch (IOException e) {

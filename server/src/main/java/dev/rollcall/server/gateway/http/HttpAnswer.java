@@ -2,8 +2,11 @@ package dev.rollcall.server.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +41,44 @@ public final class HttpAnswer {
      */
     void writeTo(OutputStream out) throws IOException, InterruptedException;
 
+    /** Like {@link #writeTo(OutputStream)}, for protocols that cannot send filler when idle. */
+    default void writeTo(OutputStream out, Client client) throws IOException, InterruptedException {
+      writeTo(out);
+    }
+
     /** Called at the end, even if {@link #writeTo} was not called. */
     @Override
     default void close() {}
+  }
+
+  /** The client of a streamed response. */
+  public interface Client {
+    /**
+     * Returns whether the client has disconnected. After the first call, the response may be silent
+     * for any length of time.
+     */
+    boolean isGone() throws IOException;
+  }
+
+  /** Converts the bytes of a body. */
+  public interface Converter {
+    /** Returns a stream that writes the converted bytes, the last ones when it is closed. */
+    OutputStream open(OutputStream out) throws IOException;
+  }
+
+  /** Keeps a converter from closing the stream of the response. */
+  private static final class LeftOpen extends FilterOutputStream {
+    LeftOpen(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() {}
   }
 
   private HttpAnswer(
@@ -96,6 +134,40 @@ public final class HttpAnswer {
    */
   public HttpAnswer sharedBy(Object owner) {
     return new HttpAnswer(status, headers, body, stream, Optional.of(owner));
+  }
+
+  /** Returns a copy whose body is converted, such as compressed, by a stream. */
+  public HttpAnswer through(Converter converter) {
+    if (stream.isEmpty()) {
+      var converted = new ByteArrayOutputStream();
+      try (OutputStream out = converter.open(converted)) {
+        out.write(body);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot write to memory", e);
+      }
+      return new HttpAnswer(status, headers, converted.toByteArray(), stream, Optional.empty());
+    }
+    Streamed source = stream.get();
+    var converting =
+        new Streamed() {
+          @Override
+          public void writeTo(OutputStream out) throws IOException, InterruptedException {
+            try (OutputStream converted = converter.open(new LeftOpen(out))) {
+              source.writeTo(converted);
+            }
+          }
+
+          @Override
+          public void close() {
+            source.close();
+          }
+        };
+    return new HttpAnswer(status, headers, body, Optional.of(converting), owner);
+  }
+
+  /** Returns whether the body is streamed. */
+  public boolean isStreamed() {
+    return stream.isPresent();
   }
 
   /** Returns the HTTP status. */

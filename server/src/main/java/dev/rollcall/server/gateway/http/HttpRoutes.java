@@ -1,5 +1,7 @@
 package dev.rollcall.server.gateway.http;
 
+import dev.rollcall.server.request.Call;
+import dev.rollcall.server.request.Refusal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,6 +25,22 @@ public interface HttpRoutes {
    */
   default boolean isLogIn(HttpCall call) {
     return false;
+  }
+
+  /**
+   * Identifies the caller before the body is read, if the call belongs to this protocol and the
+   * protocol has its own form of credentials.
+   */
+  default Optional<Call> registryCall(HttpCall call) {
+    return Optional.empty();
+  }
+
+  /**
+   * Converts the refusal of a call with a body, if the call belongs to this protocol and the
+   * protocol has its own form of errors.
+   */
+  default Optional<HttpAnswer> refusal(HttpCall call, Refusal refusal) {
+    return Optional.empty();
   }
 
   /**

@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
  * @param clusterId the id of the cluster: 16 bytes, like that of the node
  * @param historyId the history that revisions belong to
  * @param term returns the node's current Raft term
+ * @param stateBytes returns the size of the node's state on disk
  * @param logIn returns a token for a name and a password
  * @param logOut revokes the token of the caller's login
  * @param checkAccess returns the rights of the caller
@@ -33,6 +34,7 @@ public record NodeMessages(
     ByteString nodeId,
     ByteString historyId,
     LongSupplier term,
+    LongSupplier stateBytes,
     Function<Call, CompletableFuture<StatusResponse>> status,
     Function<Call, CompletableFuture<MembersResponse>> members,
     Function<Call, CompletableFuture<CheckupResponse>> checkup,

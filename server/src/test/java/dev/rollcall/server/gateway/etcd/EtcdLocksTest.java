@@ -19,6 +19,7 @@ import io.etcd.jetcd.api.RangeRequest.SortOrder;
 import io.etcd.jetcd.api.RangeRequest.SortTarget;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
@@ -148,6 +149,9 @@ class EtcdLocksTest {
     var stream =
         new TestClient.Stream<WatchRequest, WatchResponse>(
             WatchGrpc.newStub(client.channel())::watch);
+    var create = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("k"));
+    stream.send(WatchRequest.newBuilder().setCreateRequest(create).build());
+    assertThat(stream.next().getCreated()).isTrue();
     var progress =
         WatchRequest.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())

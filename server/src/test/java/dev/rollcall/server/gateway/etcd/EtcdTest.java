@@ -14,7 +14,6 @@ import dev.rollcall.server.TestClient;
 import dev.rollcall.server.TestNode;
 import dev.rollcall.v1.KeysGrpc;
 import dev.rollcall.v1.PutKeyRequest;
-import dev.rollcall.v1.RaiseFeatureLevelRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareResult;
 import io.etcd.jetcd.api.Compare.CompareTarget;
@@ -112,7 +111,7 @@ class EtcdTest {
 
   @Test
   void putOfTheCurrentValueCreatesARevisionOnlyWithEtcdsApi() {
-    client.cluster().raiseFeatureLevel(RaiseFeatureLevelRequest.getDefaultInstance());
+
     long first = put("k", "v").getHeader().getRevision();
     assertThat(put("k", "v").getHeader().getRevision()).isEqualTo(first + 1);
     var repeatedPut = RequestOp.newBuilder().setRequestPut(put("k", "v", 0));

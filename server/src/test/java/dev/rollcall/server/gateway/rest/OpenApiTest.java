@@ -24,6 +24,7 @@ import dev.rollcall.server.gateway.spi.NodeMessages;
 import dev.rollcall.server.gateway.spi.NodeParts;
 import dev.rollcall.server.gateway.spi.NodeParts.GrpcStreams;
 import dev.rollcall.server.gateway.spi.NodeParts.OwnServices;
+import dev.rollcall.server.hosts.HostsService;
 import dev.rollcall.server.metrics.CallMetrics;
 import dev.rollcall.server.metrics.NodeMetrics;
 import dev.rollcall.server.operations.OperationsService;
@@ -32,6 +33,7 @@ import dev.rollcall.server.request.StoppedRequestHandler;
 import dev.rollcall.v1.CheckAccessRequest;
 import dev.rollcall.v1.CheckupResponse;
 import dev.rollcall.v1.ErrorReason;
+import dev.rollcall.v1.Host;
 import dev.rollcall.v1.Instance;
 import dev.rollcall.v1.KeyValue;
 import dev.rollcall.v1.RegisterRequest;
@@ -100,6 +102,7 @@ class OpenApiTest {
                 filtered,
                 new HistoryService(handler, headers, Clock.SYSTEM, rows)),
             new OperationsService(handler, headers, Clock.SYSTEM),
+            new HostsService(handler, headers, Clock.SYSTEM),
             new CallMetrics(metrics.registry())),
         filtered,
         () -> {
@@ -109,6 +112,7 @@ class OpenApiTest {
             ByteString.EMPTY,
             ByteString.EMPTY,
             ByteString.EMPTY,
+            () -> 0,
             () -> 0,
             call -> new CompletableFuture<>(),
             call -> new CompletableFuture<>(),
@@ -267,6 +271,7 @@ class OpenApiTest {
         ResolveResponse.getDescriptor().getFile(),
         ServiceSpec.getDescriptor().getFile(),
         KeyValue.getDescriptor().getFile(),
+        Host.getDescriptor().getFile(),
         SetOverrideRequest.getDescriptor().getFile(),
         CheckAccessRequest.getDescriptor().getFile(),
         CheckupResponse.getDescriptor().getFile(),
