@@ -1,6 +1,7 @@
 package dev.rollcall.client.balance;
 
 import dev.rollcall.client.LoadBalancing;
+import dev.rollcall.wire.BalanceLabel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public enum Policy {
 
   /** Returns the policy of that name, such as {@code least_request}. Ignores case. */
   public static Optional<Policy> named(String name) {
-    String constantName = name.strip().replace('-', '_').toUpperCase(Locale.ROOT);
+    String constantName = BalanceLabel.normalized(name);
     return Arrays.stream(values()).filter(policy -> policy.name().equals(constantName)).findFirst();
   }
 

@@ -1,6 +1,7 @@
 package dev.rollcall.client.balance;
 
 import dev.rollcall.client.ServiceSpec;
+import dev.rollcall.wire.BalanceLabel;
 import dev.rollcall.wire.CanaryLabel;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.Optional;
  */
 public final class SpecLabels {
   /** Policies in order of preference, such as {@code peak_ewma, least_request}. */
-  public static final String POLICY = "rollcall.balance";
+  public static final String POLICY = BalanceLabel.NAME;
 
   /** Subsets of the spec with their percentages of the calls, such as {@code next=5}. */
   public static final String CANARY = CanaryLabel.NAME;
@@ -66,13 +67,9 @@ public final class SpecLabels {
    * spec's load balancing hint.
    */
   static Optional<Policy> policy(ServiceSpec spec) {
-    for (String name : entries(spec, POLICY)) {
-      Optional<Policy> known = Policy.named(name);
-      if (known.isPresent()) {
-        return known;
-      }
-    }
-    return spec.labels().containsKey(POLICY) ? Optional.empty() : Policy.of(spec.loadBalancing());
+    return BalanceLabel.policies(spec.labels())
+        .map(names -> names.stream().flatMap(name -> Policy.named(name).stream()).findFirst())
+        .orElseGet(() -> Policy.of(spec.loadBalancing()));
   }
 
   /** Percentages by subset. */
