@@ -87,6 +87,10 @@
             <include>envoy/data/accesslog/v3/*.proto</include>
             <include>envoy/extensions/filters/http/router/v3/*.proto</include>
             <include>envoy/extensions/filters/network/http_connection_manager/v3/*.proto</include>
+            <include>envoy/extensions/load_balancing_policies/{common,least_request,round_robin,wrr_locality}/v3/*.proto</include>
+            <include>envoy/extensions/retry/host/previous_hosts/v3/*.proto</include>
+            <include>envoy/extensions/transport_sockets/tls/v3/{common,secret,tls}.proto</include>
+            <include>envoy/extensions/upstreams/http/v3/*.proto</include>
             <include>envoy/service/{discovery,cluster,endpoint,route}/v3/*ds.proto</include>
             <include>envoy/service/discovery/v3/discovery.proto</include>
             <include>envoy/type/http/v3/path_transformation.proto</include>

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.rollcall.server.gateway.spi.EurekaAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +23,7 @@ final class EurekaFields {
   static final String SECURE_VIP = "eureka.svip";
 
   /** The key for all other fields, as one JSON object with Eureka's names. */
-  static final String OTHER = "eureka.fields";
+  static final String OTHER = EurekaAddress.FIELDS_KEY;
 
   static final Set<String> RESERVED = Set.of(VIP, SECURE_VIP, OTHER);
 

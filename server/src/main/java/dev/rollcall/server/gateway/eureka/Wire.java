@@ -1,5 +1,6 @@
 package dev.rollcall.server.gateway.eureka;
 
+import dev.rollcall.server.gateway.spi.EurekaAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ final class Wire {
   static final String INSTANCE_ID = "instanceId";
   static final String HOST = "hostName";
   static final String APP = "app";
-  static final String IP = "ipAddr";
+  static final String IP = EurekaAddress.FIELD;
   static final String STATUS = "status";
 
   /** The name of the field in JSON; XML, and some clients' JSON, write it in lower case. */

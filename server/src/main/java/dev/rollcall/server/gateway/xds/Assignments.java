@@ -11,9 +11,6 @@ import io.envoyproxy.envoy.config.core.v3.SocketAddress;
 import io.envoyproxy.envoy.config.endpoint.v3.ClusterLoadAssignment;
 import io.envoyproxy.envoy.config.endpoint.v3.LbEndpoint;
 import io.envoyproxy.envoy.config.endpoint.v3.LocalityLbEndpoints;
-import io.netty.util.NetUtil;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,7 +27,8 @@ import java.util.TreeMap;
  *
  * <p>gRPC uses only the weights of localities, and does not distinguish localities with the same
  * name. So instances with different weights are in different localities, whose names differ in the
- * sub-zone.
+ * sub-zone. Clients reconnect to an instance whose locality changes, so its name does not depend on
+ * the weights of other instances.
  */
 final class Assignments {
   /** The sum of the weights of a priority, which its localities share. */
@@ -51,11 +49,13 @@ final class Assignments {
   private final Choice choice;
   private final ServiceState service;
   private final Locality caller;
+  private final boolean isEnvoy;
 
-  private Assignments(Choice choice, ServiceState service, Locality caller) {
+  private Assignments(Choice choice, ServiceState service, ClientProfile client) {
     this.choice = choice;
     this.service = service;
-    this.caller = caller;
+    caller = client.place();
+    isEnvoy = client.isEnvoy();
   }
 
   /**
@@ -81,13 +81,14 @@ final class Assignments {
    *
    * @param calls its share of the calls, relative to others of the same rank
    */
-  private record Callee(RegisteredInstance registered, Address address, Rank rank, double calls) {
+  private record Callee(
+      RegisteredInstance registered, Address address, boolean usesTls, Rank rank, double calls) {
     Instance instance() {
       return registered.instance();
     }
 
     Callee at(Rank other, double share) {
-      return new Callee(registered, address, other, calls * share);
+      return new Callee(registered, address, usesTls, other, calls * share);
     }
   }
 
@@ -100,14 +101,15 @@ final class Assignments {
             .thenComparing(Group::zone)
             .thenComparing(Group::subZone);
 
-    static Group of(Callee callee, boolean isWeighted) {
+    static Group of(Callee callee) {
       Locality place = callee.instance().locality();
-      String weight = isWeighted ? "#" + callee.instance().weight() : "";
+      int weight = callee.instance().weight();
+      String weightMark = weight == Instance.WEIGHT_DEFAULT ? "" : "#" + weight;
       return new Group(
           callee.rank(),
           place.region(),
           place.zone(),
-          place.subZone() + weight + callee.rank().mark);
+          place.subZone() + weightMark + callee.rank().mark);
     }
 
     @Override
@@ -127,10 +129,10 @@ final class Assignments {
   /**
    * Creates the endpoints, without the name of their cluster.
    *
-   * @param caller the locality of the client; unknown if the service has no instances in its zone
+   * @param client its locality is unknown if the service has no instances in its zone
    */
-  static ClusterLoadAssignment of(Choice choice, ServiceState service, Locality caller) {
-    return new Assignments(choice, service, caller).create();
+  static ClusterLoadAssignment of(Choice choice, ServiceState service, ClientProfile client) {
+    return new Assignments(choice, service, client).create();
   }
 
   private ClusterLoadAssignment create() {
@@ -139,7 +141,7 @@ final class Assignments {
         callees.stream().mapToInt(each -> each.instance().weight()).distinct().count() > 1;
     var groups = new TreeMap<Group, List<Callee>>();
     for (Callee each : callees) {
-      groups.computeIfAbsent(Group.of(each, isWeighted), key -> new ArrayList<>()).add(each);
+      groups.computeIfAbsent(Group.of(each), key -> new ArrayList<>()).add(each);
     }
     List<Rank> priorities = groups.keySet().stream().map(Group::rank).distinct().toList();
     var calls = new HashMap<Rank, Double>();
@@ -175,7 +177,7 @@ final class Assignments {
   /**
    * Creates an endpoint. Envoy also uses the weights of endpoints; without one, the weight is 1.
    */
-  private static LbEndpoint endpoint(Callee callee, boolean isWeighted) {
+  private LbEndpoint endpoint(Callee callee, boolean isWeighted) {
     var endpoint =
         LbEndpoint.newBuilder()
             .setEndpoint(
@@ -183,6 +185,9 @@ final class Assignments {
                     .setAddress(callee.address()));
     if (isWeighted) {
       endpoint.setLoadBalancingWeight(UInt32Value.of(callee.instance().weight()));
+    }
+    if (isEnvoy && callee.usesTls()) {
+      endpoint.setMetadata(InstanceTls.MARK);
     }
     return endpoint.build();
   }
@@ -195,27 +200,33 @@ final class Assignments {
     Set<String> members = service.members(choice.subset());
     var byAddress = new LinkedHashMap<String, Callee>();
     for (RegisteredInstance each : service.callable()) {
-      Optional<Address> address =
-          endpoint(each.instance())
-              .flatMap(it -> address(it.host()).map(host -> address(host, it.port())));
-      if (address.isEmpty()) {
+      Optional<Endpoint> endpoint = ServiceProtocols.endpoint(each.instance(), choice.endpoint());
+      Optional<String> host = endpoint.flatMap(it -> IpAddresses.of(each.instance(), it));
+      if (endpoint.isEmpty() || host.isEmpty()) {
         continue;
       }
       boolean isSelected =
           choice.subset().isEmpty() ? !isCanary(each.id()) : members.contains(each.id());
       if (isSelected || choice.hasOthers()) {
+        int port = endpoint.get().port();
         var callee =
             new Callee(
                 each,
-                address.get(),
+                address(host.get(), port),
+                InstanceTls.isUsedBy(endpoint.get()),
                 isSelected ? Rank.FIRST : Rank.OTHER,
                 each.instance().weight());
-        var socket = address.get().getSocketAddress();
-        byAddress.merge(
-            socket.getAddress() + " " + socket.getPortValue(), callee, Assignments::newer);
+        byAddress.merge(host.get() + " " + port, callee, Assignments::newer);
       }
     }
-    return byAddress.values();
+    Collection<Callee> callees = byAddress.values();
+    if (isEnvoy
+        && choice.subset().isEmpty()
+        && callees.stream().anyMatch(each -> each.rank() == Rank.FIRST)) {
+      // Envoy would call the canaries as soon as it has ejected 29 % of the other instances.
+      callees.removeIf(each -> each.rank() == Rank.OTHER);
+    }
+    return callees;
   }
 
   private boolean isCanary(String id) {
@@ -227,36 +238,10 @@ final class Assignments {
     return one.registered().createRevision() > other.registered().createRevision() ? one : other;
   }
 
-  private Optional<Endpoint> endpoint(Instance instance) {
-    if (!choice.endpoint().isEmpty()) {
-      return instance.endpoints().stream()
-          .filter(each -> each.name().equals(choice.endpoint()))
-          .findFirst();
-    }
-    return instance.endpoints().stream()
-        .filter(each -> each.protocol().equals("grpc"))
-        .findFirst()
-        .or(() -> Optional.of(instance.mainEndpoint()));
-  }
-
   private static Address address(String host, int port) {
     return Address.newBuilder()
         .setSocketAddress(SocketAddress.newBuilder().setAddress(host).setPortValue(port))
         .build();
-  }
-
-  /** Returns the normalized IP address of a host; empty for a host name, which clients refuse. */
-  static Optional<String> address(String host) {
-    byte[] bytes =
-        NetUtil.createByteArrayFromIpAddressString(host.equals("localhost") ? "127.0.0.1" : host);
-    try {
-      return bytes == null
-          ? Optional.empty()
-          : Optional.of(NetUtil.toAddressString(InetAddress.getByAddress(bytes)));
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException(
-          "invalid length of an IP address: %d bytes".formatted(bytes.length), e);
-    }
   }
 
   /**

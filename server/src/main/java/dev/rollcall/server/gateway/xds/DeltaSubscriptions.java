@@ -27,7 +27,7 @@ final class DeltaSubscriptions extends Subscriptions {
 
   @Override
   void take(XdsRequest request, boolean isFirst) {
-    if (isFirst) {
+    if (isFirst && !stream.order().repeats(type)) {
       request
           .versions()
           .forEach((name, version) ->
@@ -39,22 +39,24 @@ final class DeltaSubscriptions extends Subscriptions {
         if (wanted == null) {
           wanted = add(name, true);
         } else {
-          wanted.sentDigest = null; // a client that subscribes again no longer has the resource
-          clientVersions.remove(name);
-          markDue(wanted);
+          sendAgain(wanted); // a client that subscribes again no longer has the resource
         }
         wanted.isNamed = true;
       }
     }
-    if (type.isWhole && (request.names().contains(ALL) || (isFirst && request.names().isEmpty()))) {
+    if (isWildcard() && request.names().contains(ALL)) {
+      isResponseDue = true;
+      byName.values().forEach(this::sendAgain);
+      stream.countNames(byName.size());
+    } else if (type.isWhole
+        && (request.names().contains(ALL) || (isFirst && request.names().isEmpty()))) {
       subscribeToAll(true);
     }
     for (String name : request.unwanted()) {
       Subscription known = byName.get(name);
       if (known != null && isWildcard()) {
         known.isNamed = false;
-        known.sentDigest = null; // the client has dropped it, but the wildcard includes it
-        markDue(known);
+        sendAgain(known); // the client has dropped it, but the wildcard includes it
       } else if (known != null) {
         remove(known);
       }
@@ -64,6 +66,12 @@ final class DeltaSubscriptions extends Subscriptions {
     } else if (!request.unwanted().isEmpty()) {
       stream.updateAll(this);
     }
+  }
+
+  @Override
+  void sendAgain(Subscription subscription) {
+    clientVersions.remove(subscription.text);
+    super.sendAgain(subscription);
   }
 
   @Override
@@ -81,11 +89,13 @@ final class DeltaSubscriptions extends Subscriptions {
       if (bytes > 0 && bytes + content.size() > BYTES_AT_ONCE) {
         break;
       }
-      due.remove(each);
       removedNames.remove(each.text);
       Version known = clientVersions.remove(each.text);
       if (known != null) {
         each.sentDigest = known.content();
+      }
+      if (stream.order().delays(each)) {
+        continue;
       }
       if (each.isChanged() && each.exists()) {
         slices.add(each.current().deltaPrefix());
@@ -94,7 +104,7 @@ final class DeltaSubscriptions extends Subscriptions {
       } else if (each.isChanged()) {
         answer.addRemovedResources(each.text);
       }
-      each.markSent();
+      markSent(each);
     }
     if (due.isEmpty()) {
       removedNames.addAll(clientVersions.keySet()); // these resources no longer exist

@@ -8,16 +8,20 @@ import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryResponse;
 import io.envoyproxy.envoy.service.discovery.v3.DiscoveryResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /**
  * An encoded resource.
  *
  * @param sotwPrefix the bytes before the content in a state-of-the-world response
  * @param deltaPrefix the bytes before the content in a delta response
+ * @param clusters the clusters that it leads to, if it has routes for Envoy
  */
-record Resource(ByteString sotwPrefix, ByteString deltaPrefix, Content content) {
+record Resource(
+    ByteString sotwPrefix, ByteString deltaPrefix, Content content, List<String> clusters) {
   /** The resource for a name that does not exist, or that the client may not see. */
-  static final Resource NONE = new Resource(ByteString.EMPTY, ByteString.EMPTY, Content.NONE);
+  static final Resource NONE =
+      new Resource(ByteString.EMPTY, ByteString.EMPTY, Content.NONE, List.of());
 
   /**
    * Creates a resource.
@@ -54,7 +58,12 @@ record Resource(ByteString sotwPrefix, ByteString deltaPrefix, Content content) 
         field(DeltaDiscoveryResponse.RESOURCES_FIELD_NUMBER, resource.size() + bytes)
             .concat(resource)
             .concat(any),
-        content);
+        content,
+        List.of());
+  }
+
+  Resource leadingTo(List<String> names) {
+    return new Resource(sotwPrefix, deltaPrefix, content, names);
   }
 
   /** Returns the tag and the length that precede a nested message. */

@@ -7,14 +7,16 @@ import java.util.regex.Pattern;
 
 /**
  * The name of a resource, {@code [NAMESPACE/]SERVICE[:ENDPOINT][@SUBSET[+]]}. A listener, its
- * cluster and their endpoints have the same name.
+ * cluster and their endpoints have the same name. {@code =} may stand for {@code :}, and {@code ~}
+ * for {@code @}: gRPC in Java and Node.js takes the name for a host with a port or a user.
  *
  * @param text the name as the client sent it, which responses repeat
  */
 record ResourceName(String text, ServiceKey service, Choice choice) {
   private static final Pattern FORM =
       Pattern.compile(
-          "(?:([\\w.-]{1,128})/)?([\\w.-]{1,128})(?::([\\w.-]{1,64}))?(?:@([\\w.-]{1,64})(\\+)?)?");
+          "(?:([\\w.-]{1,128})/)?([\\w.-]{1,128})"
+              + "(?:[:=]([\\w.-]{1,64}))?(?:[@~]([\\w.-]{1,64})(\\+)?)?");
 
   /**
    * The part of a service that a name selects. Several names may select the same part.
@@ -48,6 +50,11 @@ record ResourceName(String text, ServiceKey service, Choice choice) {
    */
   String canary(String canary) {
     return "%s@%s+".formatted(text, canary);
+  }
+
+  /** Returns this name, which has no endpoint, with one. */
+  ResourceName withEndpoint(String endpoint) {
+    return parse(text.replaceFirst("(?=[@~])|$", ":" + endpoint)).orElseThrow();
   }
 
   private static String orEmpty(Matcher found, int group) {

@@ -43,9 +43,15 @@ final class ServiceState {
   private final Map<String, String> filters;
   private final Map<String, Integer> canaries;
   private final Map<String, Set<String>> members = new HashMap<>();
+  private final ServiceProtocols protocols;
 
   ServiceState(ServiceSnapshot service) {
+    this(service, new ServiceProtocols(service.instances()));
+  }
+
+  private ServiceState(ServiceSnapshot service, ServiceProtocols protocols) {
     this.service = service;
+    this.protocols = protocols;
     for (RegisteredInstance each : service.instances()) {
       if (each.effectiveStatus() == Status.UP && each.instance().weight() > 0) {
         callable.add(each);
@@ -56,6 +62,14 @@ final class ServiceState {
     var spec = service.spec().map(registered -> registered.spec());
     filters = spec.<Map<String, String>>map(it -> it.subsets()).orElse(Map.of());
     canaries = spec.map(ServiceState::canaries).orElse(Map.of());
+  }
+
+  /**
+   * Returns a later state. A service without instances keeps its protocols, so that its clusters
+   * and routes are ready when an instance returns.
+   */
+  ServiceState next(ServiceSnapshot later) {
+    return later.size() == 0 ? new ServiceState(later, protocols) : new ServiceState(later);
   }
 
   /** Returns the subsets of a spec that get a share of the calls, with their percentages. */
@@ -82,6 +96,18 @@ final class ServiceState {
   /** Returns the subsets that get a share of the calls, with their percentages. */
   Map<String, Integer> canaries() {
     return canaries;
+  }
+
+  ServiceProtocols protocols() {
+    return protocols;
+  }
+
+  /** Returns the balancing policy for Envoy, or for other clients. */
+  BalancingPolicy policy(boolean isEnvoy) {
+    return service
+        .spec()
+        .map(registered -> BalancingPolicy.of(registered.spec(), isEnvoy))
+        .orElse(BalancingPolicy.ROUND_ROBIN);
   }
 
   /**

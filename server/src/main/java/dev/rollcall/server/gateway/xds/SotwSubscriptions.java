@@ -61,13 +61,17 @@ final class SotwSubscriptions extends Subscriptions {
   @Override
   @Nullable List<ByteString> next() {
     boolean isNeeded = isResponseDue;
-    for (Subscription each : due) {
+    var ready = due.stream().filter(each -> !stream.order().delays(each)).toList();
+    for (Subscription each : ready) {
       // A resource that no longer exists matters only in a whole list: the new list is sent without
       // it.
       isNeeded |= each.isChanged() && (each.exists() || type.isWhole);
     }
     if (!isNeeded) {
-      due.clear();
+      for (Subscription each : ready) {
+        due.remove(each);
+        each.delay = null;
+      }
       return null;
     }
     isResponseDue = false;
@@ -81,19 +85,18 @@ final class SotwSubscriptions extends Subscriptions {
             .build()
             .toByteString());
     int bytes = 0;
-    for (Subscription each : List.copyOf(type.isWhole ? byName.values() : due)) {
+    for (Subscription each : type.isWhole ? List.copyOf(byName.values()) : ready) {
       boolean isSent = each.exists() && (type.isWhole || each.isChanged());
       Content content = each.current().content();
       if (isSent && !type.isWhole && bytes > 0 && bytes + content.size() > BYTES_AT_ONCE) {
         return slices;
       }
-      due.remove(each);
       if (isSent) {
         slices.add(each.current().sotwPrefix());
         slices.add(content.bytes());
         bytes += content.size();
       }
-      each.markSent();
+      markSent(each);
     }
     return slices;
   }

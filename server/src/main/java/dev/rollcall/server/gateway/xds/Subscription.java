@@ -1,5 +1,6 @@
 package dev.rollcall.server.gateway.xds;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ final class Subscription {
    * first response.
    */
   @Nullable String sentDigest;
+
+  /** The wait of the current resource for others; null if it has not waited. */
+  @Nullable Delay delay;
+
+  private List<String> sentClusters = List.of();
 
   Subscription(Subscriptions list, String text) {
     this.list = list;
@@ -54,7 +60,15 @@ final class Subscription {
     return !current.content().digest().equals(sentDigest);
   }
 
+  /** Returns the clusters that the resource which the client has leads to. */
+  List<String> sentClusters() {
+    return sentClusters;
+  }
+
+  /** Notes that the client has the current resource. */
   void markSent() {
     sentDigest = current.content().digest();
+    sentClusters = current.clusters();
+    delay = null;
   }
 }

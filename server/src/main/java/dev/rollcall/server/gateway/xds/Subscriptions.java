@@ -37,6 +37,7 @@ abstract sealed class Subscriptions permits SotwSubscriptions, DeltaSubscription
   private boolean hasRequested;
   private boolean isWildcard;
   private int answers;
+  private int version;
 
   Subscriptions(XdsStream stream, ResourceType type) {
     this.stream = stream;
@@ -122,11 +123,34 @@ abstract sealed class Subscriptions permits SotwSubscriptions, DeltaSubscription
   final void remove(Subscription subscription) {
     byName.remove(subscription.text);
     due.remove(subscription);
+    version++;
     stream.end(subscription);
   }
 
   final void markDue(Subscription subscription) {
     due.add(subscription);
+    version++;
     stream.schedule();
+  }
+
+  /** Sends a resource although the client has got it before. */
+  void sendAgain(Subscription subscription) {
+    subscription.sentDigest = null;
+    markDue(subscription);
+  }
+
+  /** Notes that the client has the current resource after the next response. */
+  final void markSent(Subscription subscription) {
+    if (subscription.isChanged() && subscription.exists()) {
+      stream.order().sending(subscription);
+    }
+    due.remove(subscription);
+    version++;
+    subscription.markSent();
+  }
+
+  /** Returns a number that changes with the resources, and with those that the client has. */
+  final int version() {
+    return version;
   }
 }

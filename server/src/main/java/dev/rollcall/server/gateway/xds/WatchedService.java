@@ -1,10 +1,13 @@
 package dev.rollcall.server.gateway.xds;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.rollcall.server.gateway.xds.ResourceName.Choice;
-import dev.rollcall.store.instance.Locality;
+import dev.rollcall.store.instance.Instance;
+import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.ServiceKey;
 import io.envoyproxy.envoy.config.endpoint.v3.ClusterLoadAssignment;
+import io.envoyproxy.envoy.config.route.v3.RouteConfiguration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A service that clients subscribe to. Each change is evaluated once, and each resource is created
- * once for all clients with the same rights and zone. Used only by the xds thread.
+ * once for all clients with the same profile. Used only by the xds thread.
  */
 final class WatchedService {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedService.class);
@@ -40,34 +43,50 @@ final class WatchedService {
   private ServiceState state;
   private Version version;
   private long nextNanos;
+  private boolean hasWarnedOfTls;
   private CompletableFuture<Void> changed = new CompletableFuture<>();
 
   /** The key of a resource that several clients may share. */
-  private record ResourceKey(ResourceType type, String name, Locality place) {}
+  private record ResourceKey(ResourceType type, String name, ClientProfile client) {}
 
   /** The key of endpoints that resources with several names may share. */
-  private record EndpointsKey(Choice choice, Locality place) {}
+  private record EndpointsKey(Choice choice, ClientProfile client) {}
 
   WatchedService(XdsPump pump, ServiceKey key) {
     this.pump = pump;
     this.key = key;
     version = pump.version();
-    state = pump.state(key);
+    state = new ServiceState(pump.snapshot(key));
     version = version.atLeast(state.revision());
     nextNanos = pump.now();
     listen();
-    if (!state.canaries().isEmpty()) {
-      pump.clusters().refreshTo(version.revision());
+    warnOfHosts();
+  }
+
+  private void warnOfHosts() {
+    for (RegisteredInstance each : state.callable()) {
+      Instance instance = each.instance();
+      if (IpAddresses.of(instance, instance.mainEndpoint()).isEmpty()) {
+        pump.warn(
+            ("xDS clients do not get the instances of %s with hosts such as %s:"
+                    + " register IP addresses without a zone")
+                .formatted(key, instance.mainEndpoint().host()));
+        return;
+      }
     }
-    state.callable().stream()
-        .map(each -> each.instance().mainEndpoint().host())
-        .filter(host -> Assignments.address(host).isEmpty())
-        .findFirst()
-        .ifPresent(host ->
-            pump.warn(
-                ("xDS clients do not get the instances of %s with host names such as %s:"
-                        + " register IP addresses")
-                    .formatted(key, host)));
+  }
+
+  private void warnOfTls(ClientProfile client) {
+    if (client.isEnvoy()
+        && !client.tls().hasCa()
+        && state.protocols().usesTls()
+        && !hasWarnedOfTls) {
+      hasWarnedOfTls = true;
+      pump.warn(
+          ("an Envoy cannot call the endpoints of %s that use TLS:"
+                  + " name their CA in its node.metadata.rollcall.ca_file")
+              .formatted(key));
+    }
   }
 
   /** Adds a subscription. Its client gets each change. */
@@ -115,13 +134,9 @@ final class WatchedService {
 
   private void refresh() {
     long begin = pump.now();
-    var canaries = state.canaries();
     version = pump.version();
-    state = pump.state(key);
+    state = state.next(pump.snapshot(key));
     version = version.atLeast(state.revision());
-    if (!state.canaries().equals(canaries)) {
-      pump.clusters().refreshTo(version.revision()); // before routes refer to the new clusters
-    }
     resources.clear();
     endpoints.clear();
     for (Subscription each : List.copyOf(subscriptions)) {
@@ -136,15 +151,12 @@ final class WatchedService {
   private Resource resource(Subscription subscription) {
     ResourceType type = subscription.list.type;
     ResourceName name = subscription.name.orElseThrow();
-    Locality place =
-        type == ResourceType.ENDPOINTS
-            ? state.place(subscription.list.stream.place())
-            : Locality.UNKNOWN;
+    ClientProfile client = subscription.list.stream.profile().relevantTo(type, state);
     return resources.computeIfAbsent(
-        new ResourceKey(type, name.text(), place),
+        new ResourceKey(type, name.text(), client),
         resourceKey -> {
           try {
-            return create(type, name, place);
+            return create(type, name, client);
           } catch (RuntimeException e) {
             LOG.error("internal error in service {}; its clients get no updates", key, e);
             return subscription.current();
@@ -152,25 +164,31 @@ final class WatchedService {
         });
   }
 
-  private Resource create(ResourceType type, ResourceName name, Locality place) {
-    var beginning = ByteString.EMPTY;
+  private Resource create(ResourceType type, ResourceName name, ClientProfile client) {
+    return switch (type) {
+      case CLUSTER -> {
+        warnOfTls(client);
+        yield encode(type, name, Clusters.of(name, state, client));
+      }
+      case ENDPOINTS -> endpoints(name, client);
+      case LISTENER -> encode(type, name, Routing.listener(name, state));
+      case ROUTES -> {
+        RouteConfiguration routes = Routing.routes(name, state);
+        yield encode(type, name, routes).leadingTo(Routing.clusters(routes));
+      }
+    };
+  }
+
+  private Resource encode(ResourceType type, ResourceName name, Message message) {
+    return Resource.of(type, name, version, ByteString.EMPTY, Content.of(message));
+  }
+
+  private Resource endpoints(ResourceName name, ClientProfile client) {
     Content content =
-        switch (type) {
-          case CLUSTER -> Content.of(Routing.cluster(name));
-          case ENDPOINTS -> {
-            beginning =
-                ClusterLoadAssignment.newBuilder()
-                    .setClusterName(name.text())
-                    .build()
-                    .toByteString();
-            yield endpoints.computeIfAbsent(
-                new EndpointsKey(state.withoutUnknownNames(name.choice()), place),
-                endpointsKey ->
-                    Content.of(Assignments.of(endpointsKey.choice(), state, endpointsKey.place())));
-          }
-          case LISTENER -> Content.of(Routing.listener(name, state));
-          case ROUTES -> Content.of(Routing.routes(name, state));
-        };
-    return Resource.of(type, name, version, beginning, content);
+        endpoints.computeIfAbsent(
+            new EndpointsKey(state.withoutUnknownNames(name.choice()), client),
+            shared -> Content.of(Assignments.of(shared.choice(), state, client)));
+    var beginning = ClusterLoadAssignment.newBuilder().setClusterName(name.text()).build();
+    return Resource.of(ResourceType.ENDPOINTS, name, version, beginning.toByteString(), content);
   }
 }

@@ -16,7 +16,7 @@ import dev.rollcall.server.watch.WatchCounts;
 import dev.rollcall.server.watch.WatchLimits;
 import dev.rollcall.store.access.Need;
 import dev.rollcall.store.instance.ServiceKey;
-import dev.rollcall.store.instance.ServiceSpec;
+import dev.rollcall.store.instance.ServiceSnapshot;
 import dev.rollcall.store.instance.ServiceSummary;
 import dev.rollcall.v1.ErrorReason;
 import io.envoyproxy.envoy.config.core.v3.ControlPlane;
@@ -319,12 +319,8 @@ final class XdsPump implements Worker {
     return view().services(namespace, "", after, limit);
   }
 
-  Optional<ServiceSpec> spec(ServiceKey service) {
-    return view().service(service).spec().map(registered -> registered.spec());
-  }
-
-  ServiceState state(ServiceKey service) {
-    return new ServiceState(view().service(service));
+  ServiceSnapshot snapshot(ServiceKey service) {
+    return view().service(service);
   }
 
   /** Returns a service whose state is at least as new as this revision, if the node has it. */

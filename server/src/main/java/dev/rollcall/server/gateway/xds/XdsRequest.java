@@ -30,6 +30,11 @@ record XdsRequest(
     Map<String, String> versions,
     String nonce,
     Optional<String> rejection) {
+  /** Returns whether the client has resources from an earlier stream. */
+  boolean hasVersions() {
+    return versions.values().stream().anyMatch(version -> !version.isEmpty());
+  }
+
   static XdsRequest of(DiscoveryRequest request) {
     return new XdsRequest(
         request.getTypeUrl(),

@@ -9,7 +9,6 @@ import dev.rollcall.server.request.StreamRequests;
 import dev.rollcall.server.request.WatchClient;
 import dev.rollcall.store.access.Need;
 import dev.rollcall.store.access.Right;
-import dev.rollcall.store.instance.Locality;
 import dev.rollcall.store.instance.ServiceKey;
 import dev.rollcall.v1.ErrorReason;
 import io.envoyproxy.envoy.config.core.v3.ControlPlane;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +43,9 @@ final class XdsStream implements StreamRequests<XdsRequest> {
   private final Optional<ResourceType> only;
   private final BiFunction<XdsStream, ResourceType, Subscriptions> kind;
   private final Map<ResourceType, Subscriptions> byType = new EnumMap<>(ResourceType.class);
-  private Locality place = Locality.UNKNOWN;
+  private final RoutedClusters routed;
+  private final ResponseOrder order;
+  private ClientProfile profile = ClientProfile.UNKNOWN;
 
   /** The number of checks that must end before the next response. */
   private int pendingChecks;
@@ -55,6 +55,9 @@ final class XdsStream implements StreamRequests<XdsRequest> {
 
   /** The version of the list of all clusters that the client has. */
   private int clustersVersion;
+
+  /** The version of the routes' clusters in that list. */
+  private int routedVersion;
 
   /** The number of subscriptions. */
   private int names;
@@ -90,6 +93,8 @@ final class XdsStream implements StreamRequests<XdsRequest> {
     connection = client.connection();
     this.only = only;
     this.kind = kind;
+    routed = new RoutedClusters(pump, this);
+    order = new ResponseOrder(pump, this, byType, routed);
   }
 
   @Override
@@ -156,12 +161,7 @@ final class XdsStream implements StreamRequests<XdsRequest> {
     if (isClosed) {
       return;
     }
-    request
-        .node()
-        .ifPresent(node -> {
-          var locality = node.getLocality();
-          place = new Locality(locality.getRegion(), locality.getZone(), locality.getSubZone());
-        });
+    request.node().ifPresent(node -> profile = ClientProfile.of(node));
     // Envoy also requests types that the registry does not have.
     only.or(() -> ResourceType.of(request.type())).ifPresent(type -> handle(request, type));
     isRequestDone = true;
@@ -178,11 +178,15 @@ final class XdsStream implements StreamRequests<XdsRequest> {
       byType.put(type, subscriptions);
       awaitSeenRevision(
           request.versions().values().stream().mapToLong(this::revision).max().orElse(0));
+      if (type == ResourceType.CLUSTER && profile.isEnvoy() && request.hasVersions()) {
+        order.resume();
+      }
     }
     if (subscriptions.isLast(request.nonce())) {
       request.rejection().ifPresent(rejection -> pump.rejected(caller, type, rejection));
     }
     subscriptions.take(request);
+    order.afterRequest();
   }
 
   /** Returns the revision in a version that a client sends; 0 if it belongs to another history. */
@@ -243,11 +247,8 @@ final class XdsStream implements StreamRequests<XdsRequest> {
   /** Sends responses until the connection accepts no more data. */
   void sendResponses() {
     isScheduled = false;
-    Subscriptions clusters = byType.get(ResourceType.CLUSTER);
-    if (clusters != null && clustersVersion != pump.clusters().version() && client.isReady()) {
-      updateAll(clusters);
-    }
     while (!isClosed && pendingChecks == 0 && client.isReady()) {
+      updateClusters();
       List<ByteString> message = next();
       if (message == null) {
         readNextRequest();
@@ -255,6 +256,20 @@ final class XdsStream implements StreamRequests<XdsRequest> {
       }
       client.send(message);
       pump.sent();
+    }
+  }
+
+  private void updateClusters() {
+    Subscriptions clusters = byType.get(ResourceType.CLUSTER);
+    if (clusters == null || !clusters.isWildcard()) {
+      return;
+    }
+    Subscriptions routes = byType.get(ResourceType.ROUTES);
+    if (routes != null) {
+      routed.update(routes);
+    }
+    if (clustersVersion != pump.clusters().version() || routedVersion != routed.version()) {
+      updateAll(clusters);
     }
   }
 
@@ -279,7 +294,7 @@ final class XdsStream implements StreamRequests<XdsRequest> {
 
   private @Nullable List<ByteString> next() {
     for (Subscriptions each : byType.values()) {
-      List<ByteString> message = each.next();
+      List<ByteString> message = order.delays(each.type) ? null : each.next();
       if (message != null) {
         return message;
       }
@@ -297,12 +312,26 @@ final class XdsStream implements StreamRequests<XdsRequest> {
     return pump.node();
   }
 
+  /** Returns whether the stream is for all types. */
+  boolean isAggregated() {
+    return only.isEmpty();
+  }
+
+  ResponseOrder order() {
+    return order;
+  }
+
+  /** Counts names that a request subscribes to, which delay the next request. */
+  void countNames(int count) {
+    newNames += count;
+  }
+
   /** Counts a new subscription. */
   void begin(Subscription subscription) {
     boolean isRoom = pump.counts().hasRoom(caller, connection);
     pump.counts().changed(caller, connection, 1);
     names++;
-    newNames++;
+    countNames(1);
     if (!isRoom || names > pump.limits().streamMax()) {
       throw new Refused(ErrorReason.TOO_MANY_WATCHES, pump.limits().rule());
     }
@@ -402,13 +431,22 @@ final class XdsStream implements StreamRequests<XdsRequest> {
   void updateAll(Subscriptions list) {
     if (list.isWildcard() && list.type == ResourceType.CLUSTER) {
       clustersVersion = pump.clusters().version();
+      routedVersion = routed.version();
       ReadView view = pump.handler().view(caller);
-      list.updateAll(
-          pump.clusters().names().stream()
-              .filter(name -> view.shows(name.service()))
-              .map(ResourceName::text)
-              .collect(Collectors.toCollection(LinkedHashSet::new)));
+      var all = new LinkedHashSet<String>();
+      pump.clusters().names().stream()
+          .filter(name -> view.shows(name.service()))
+          .forEach(name -> all.add(name.text()));
+      routed.addTo(all, name -> view.shows(name.service()), clustersMax());
+      list.updateAll(all);
     }
+  }
+
+  /**
+   * Returns how many clusters fit into the stream's limit, with their endpoints and some routes.
+   */
+  private int clustersMax() {
+    return pump.limits().streamMax() / 100 * 49;
   }
 
   /** Ends the subscription to all clusters. */
@@ -416,9 +454,9 @@ final class XdsStream implements StreamRequests<XdsRequest> {
     pump.clusters().remove(list);
   }
 
-  /** Returns the locality that the client has sent. */
-  Locality place() {
-    return place;
+  /** Returns what the client has stated about itself. */
+  ClientProfile profile() {
+    return profile;
   }
 
   /** Ends the stream with an error. */

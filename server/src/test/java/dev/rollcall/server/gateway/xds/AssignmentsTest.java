@@ -25,7 +25,7 @@ class AssignmentsTest {
   void endpointsAreLimitedToTheMessageSizeOfGrpc() {
     var service = service(60_000, number -> "europe-west-1-b");
 
-    var assignment = Assignments.of(new Choice("", "", true), service, Locality.UNKNOWN);
+    var assignment = Assignments.of(new Choice("", "", true), service, ClientProfile.UNKNOWN);
 
     assertThat(assignment.getSerializedSize()).isBetween(7 << 19, 4 << 20);
   }

@@ -10,6 +10,7 @@ import dev.rollcall.server.request.WatchClient;
 import io.envoyproxy.envoy.config.cluster.v3.Cluster;
 import io.envoyproxy.envoy.config.endpoint.v3.ClusterLoadAssignment;
 import io.envoyproxy.envoy.config.listener.v3.Listener;
+import io.envoyproxy.envoy.config.route.v3.RouteConfiguration;
 import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryRequest;
 import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryResponse;
 import io.envoyproxy.envoy.service.discovery.v3.DiscoveryRequest;
@@ -222,6 +223,9 @@ final class ReferenceXdsClient implements WatchClient {
   private static String name(Any resource) throws InvalidProtocolBufferException {
     if (resource.is(Cluster.class)) {
       return resource.unpack(Cluster.class).getName();
+    }
+    if (resource.is(RouteConfiguration.class)) {
+      return resource.unpack(RouteConfiguration.class).getName();
     }
     return resource.is(Listener.class)
         ? resource.unpack(Listener.class).getName()

@@ -4,22 +4,30 @@ import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.Value;
 import com.google.rpc.Status;
 import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.request.Refusal;
 import dev.rollcall.server.request.StreamRequests;
 import dev.rollcall.server.request.WatchClient;
-import dev.rollcall.store.instance.Locality;
 import io.envoyproxy.envoy.config.cluster.v3.Cluster;
 import io.envoyproxy.envoy.config.core.v3.Node;
 import io.envoyproxy.envoy.config.endpoint.v3.ClusterLoadAssignment;
+import io.envoyproxy.envoy.config.endpoint.v3.LbEndpoint;
 import io.envoyproxy.envoy.config.endpoint.v3.LocalityLbEndpoints;
 import io.envoyproxy.envoy.config.listener.v3.Listener;
 import io.envoyproxy.envoy.config.route.v3.RouteConfiguration;
 import io.envoyproxy.envoy.extensions.filters.http.router.v3.Router;
 import io.envoyproxy.envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager;
+import io.envoyproxy.envoy.extensions.load_balancing_policies.least_request.v3.LeastRequest;
+import io.envoyproxy.envoy.extensions.load_balancing_policies.round_robin.v3.RoundRobin;
+import io.envoyproxy.envoy.extensions.load_balancing_policies.wrr_locality.v3.WrrLocality;
+import io.envoyproxy.envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate;
+import io.envoyproxy.envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContext;
+import io.envoyproxy.envoy.extensions.upstreams.http.v3.HttpProtocolOptions;
 import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryRequest;
 import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryResponse;
 import io.envoyproxy.envoy.service.discovery.v3.DiscoveryRequest;
@@ -48,6 +56,12 @@ final class ScenarioClient implements WatchClient {
           .add(RouteConfiguration.getDescriptor())
           .add(HttpConnectionManager.getDescriptor())
           .add(Router.getDescriptor())
+          .add(HttpProtocolOptions.getDescriptor())
+          .add(UpstreamTlsContext.getDescriptor())
+          .add(PreviousHostsPredicate.getDescriptor())
+          .add(WrrLocality.getDescriptor())
+          .add(LeastRequest.getDescriptor())
+          .add(RoundRobin.getDescriptor())
           .build();
 
   private final String name;
@@ -63,29 +77,40 @@ final class ScenarioClient implements WatchClient {
   /** The number of requests that the server accepts now. */
   private int permits;
 
-  private ScenarioClient(String name, boolean isDelta, boolean isAbbreviated, Locality locality) {
+  private ScenarioClient(String name, boolean isDelta, boolean isAbbreviated, Node node) {
     this.name = name;
     this.isDelta = isDelta;
     this.isAbbreviated = isAbbreviated;
-    node =
-        Node.newBuilder()
-            .setId(name)
-            .setLocality(
-                io.envoyproxy.envoy.config.core.v3.Locality.newBuilder()
-                    .setRegion(locality.region())
-                    .setZone(locality.zone()))
-            .build();
+    this.node = node;
+  }
+
+  private static Node node(Map<String, String> options, boolean isEnvoy) {
+    var node = Node.newBuilder().setUserAgentName(isEnvoy ? "envoy" : "gRPC Java");
+    var locality = XdsScenario.zone(options.getOrDefault("zone", "/"));
+    node.getLocalityBuilder().setRegion(locality.region()).setZone(locality.zone());
+    var settings = Struct.newBuilder();
+    options.forEach((key, text) -> {
+      if (key.startsWith("rollcall.")) {
+        settings.putFields(
+            key.substring("rollcall.".length()), Value.newBuilder().setStringValue(text).build());
+      }
+    });
+    if (settings.getFieldsCount() > 0) {
+      node.getMetadataBuilder()
+          .putFields("rollcall", Value.newBuilder().setStructValue(settings).build());
+    }
+    return node.build();
   }
 
   static ScenarioClient open(
-      XdsPump pump,
-      Caller caller,
-      String verb,
-      Map<String, String> options,
-      boolean isAbbreviated) {
-    var locality = XdsScenario.zone(options.getOrDefault("zone", "/"));
+      XdsPump pump, Caller caller, String verb, Map<String, String> options, List<String> flags) {
     boolean isDelta = verb.equals("differences");
-    var client = new ScenarioClient(caller.name(), isDelta, isAbbreviated, locality);
+    var client =
+        new ScenarioClient(
+            caller.name(),
+            isDelta,
+            flags.contains("short"),
+            node(options, flags.contains("envoy")));
     client.stream =
         pump.open(
             caller,
@@ -243,13 +268,18 @@ final class ScenarioClient implements WatchClient {
 
   private static String shorten(Any resource) throws InvalidProtocolBufferException {
     if (resource.is(Cluster.class)) {
-      return resource.unpack(Cluster.class).getName();
+      return shorten(resource.unpack(Cluster.class));
     }
     if (resource.is(Listener.class)) {
       return resource.unpack(Listener.class).getName();
     }
     if (resource.is(RouteConfiguration.class)) {
-      return resource.unpack(RouteConfiguration.class).getName();
+      var routes = resource.unpack(RouteConfiguration.class);
+      boolean isHashed = routes.getVirtualHosts(0).getRoutes(0).getRoute().getHashPolicyCount() > 0;
+      return routes.getName()
+          + " to "
+          + String.join(", ", Routing.clusters(routes))
+          + (isHashed ? " by key" : "");
     }
     var assignment = resource.unpack(ClusterLoadAssignment.class);
     return assignment.getClusterName()
@@ -257,6 +287,36 @@ final class ScenarioClient implements WatchClient {
         + assignment.getEndpointsList().stream()
             .map(ScenarioClient::shorten)
             .collect(Collectors.joining());
+  }
+
+  /** Returns the name, and the HTTP version and the policy unless they are the default. */
+  private static String shorten(Cluster cluster) throws InvalidProtocolBufferException {
+    var line = new StringBuilder(cluster.getName());
+    for (Any each : cluster.getTypedExtensionProtocolOptionsMap().values()) {
+      var options = each.unpack(HttpProtocolOptions.class);
+      line.append(options.getExplicitHttpConfig().hasHttp2ProtocolOptions() ? " HTTP/2" : "");
+      line.append(options.hasUseDownstreamProtocolConfig() ? " HTTP as received" : "");
+    }
+    if (cluster.getLbPolicy() != Cluster.LbPolicy.ROUND_ROBIN) {
+      line.append(' ').append(cluster.getLbPolicy());
+    }
+    if (cluster.hasLeastRequestLbConfig()) {
+      line.append(" of ").append(cluster.getLeastRequestLbConfig().getChoiceCount().getValue());
+    }
+    for (var outer : cluster.getLoadBalancingPolicy().getPoliciesList()) {
+      var localities = outer.getTypedExtensionConfig().getTypedConfig().unpack(WrrLocality.class);
+      for (var inner : localities.getEndpointPickingPolicy().getPoliciesList()) {
+        line.append(' ').append(inner.getTypedExtensionConfig().getName());
+      }
+    }
+    return line.toString();
+  }
+
+  private static String shorten(LbEndpoint endpoint) {
+    var socket = endpoint.getEndpoint().getAddress().getSocketAddress();
+    return " %s:%d%s"
+        .formatted(
+            socket.getAddress(), socket.getPortValue(), endpoint.hasMetadata() ? " TLS" : "");
   }
 
   private static String shorten(LocalityLbEndpoints part) {
@@ -269,8 +329,7 @@ final class ScenarioClient implements WatchClient {
                 locality.getSubZone(),
                 Math.round(part.getLoadBalancingWeight().getValue() / 10_000.0))
         + part.getLbEndpointsList().stream()
-            .map(each -> each.getEndpoint().getAddress().getSocketAddress())
-            .map(socket -> " " + socket.getAddress() + ":" + socket.getPortValue())
+            .map(ScenarioClient::shorten)
             .collect(Collectors.joining());
   }
 

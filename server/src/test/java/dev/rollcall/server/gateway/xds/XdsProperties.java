@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class XdsProperties {
   private static final int RUNS = 300;
   private static final int STEPS = 60;
-  private static final List<ResourceType> TYPES =
-      List.of(ResourceType.CLUSTER, ResourceType.ENDPOINTS, ResourceType.LISTENER);
+  private static final List<ResourceType> TYPES = List.of(ResourceType.values());
   private static final List<String> NAMES =
       List.of("a", "A", "b", "c", "a@next", "a@next+", "pay/a", "no/such/name");
 
@@ -67,7 +66,7 @@ class XdsProperties {
       }
       clients.forEach(ReferenceXdsClient::continueReading);
       for (int i = 0; i < 5; i++) {
-        run("wait 1000");
+        run("wait 10000");
       }
       for (int i = 0; i < clients.size(); i++) {
         if (clients.get(i).isConnected()) {
@@ -101,6 +100,7 @@ class XdsProperties {
           run("wait 0");
         }
       }
+      run("wait 5000"); // routes wait for endpoints that the client may never request
       // The server disconnects a client that has no right to any name in its first request.
       if (latest.isConnected()) {
         assertThat(old.resources()).containsAllEntriesOf(latest.resources());

@@ -29,10 +29,12 @@ import java.util.TreeMap;
  *
  * <pre>
  * register SERVICE/ID HOST:PORT [grpc=PORT] [zone=REGION/ZONE] [weight=N] [version=V]
+ *     [protocol=P] [tls=true] [eureka=FIELDS]
  * status SERVICE/ID STATUS        sets an override
  * drain SERVICE/ID;  suspect SERVICE/ID;  leave SERVICE/ID
- * spec SERVICE [canary=SUBSET=PERCENT,…] [SUBSET=FILTER]
+ * spec SERVICE [canary=SUBSET=PERCENT,…] [SUBSET=FILTER] [balance=POLICY,…] [hint=LOAD-BALANCING]
  * lists NAME [zone=REGION/ZONE] [short]       a client of the state-of-the-world variant
+ *     [envoy] [rollcall.SETTING=TEXT]         its user agent, and the metadata of its node
  * differences NAME …                          a client of the delta variant
  * NAME asks TYPE [RESOURCE …] [-RESOURCE …] [has=RESOURCE=VERSION];
  *     x*N is a name of N characters, no/such/N are N names that do not exist
@@ -146,8 +148,7 @@ final class XdsScenario {
       case "lists", "differences" ->
           clients.put(
               names.getFirst(),
-              ScenarioClient.open(
-                  pump, caller(names), verb, words.options(), names.contains("short")));
+              ScenarioClient.open(pump, caller(names), verb, words.options(), names));
       case "allow" -> {
         handler.readableByGuests.add(names.getFirst());
         accessEpoch++;
@@ -172,7 +173,13 @@ final class XdsScenario {
   private void register(String name, String address, Arguments words) {
     String host = address.substring(0, address.lastIndexOf(':'));
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-    var endpoints = new ArrayList<>(List.of(new Endpoint("http", "http", host, port, false)));
+    String protocol = words.option("protocol", "http");
+    boolean usesTls = words.options().containsKey("tls");
+    var endpoints = new ArrayList<>(List.of(new Endpoint(protocol, protocol, host, port, usesTls)));
+    var metadata = new TreeMap<String, String>();
+    if (words.options().containsKey("eureka")) {
+      metadata.put("eureka.fields", words.option("eureka", ""));
+    }
     if (words.options().containsKey("grpc")) {
       int grpc = Integer.parseInt(words.option("grpc", ""));
       endpoints.add(new Endpoint("calls", "grpc", host, grpc, false));
@@ -180,6 +187,7 @@ final class XdsScenario {
     var instance =
         Instance.builder(key(name), incarnations.merge(name, 1L, Long::sum))
             .endpoints(endpoints)
+            .metadata(metadata)
             .locality(zone(words.option("zone", "/")))
             .weight(Integer.parseInt(words.option("weight", "100")))
             .version(words.option("version", ""))
@@ -205,10 +213,15 @@ final class XdsScenario {
     if (canary != null) {
       labels.put("rollcall.canary", canary);
     }
+    String balance = subsets.remove("balance");
+    if (balance != null) {
+      labels.put("rollcall.balance", balance);
+    }
+    subsets.remove("hint");
+    var hint = LoadBalancing.valueOf(words.option("hint", "UNSPECIFIED").replace('-', '_'));
     handler.apply(
         new Command.PutServiceSpec(
-            new ServiceSpec(
-                new ServiceKey("", service), labels, 0, 0, LoadBalancing.UNSPECIFIED, subsets),
+            new ServiceSpec(new ServiceKey("", service), labels, 0, 0, hint, subsets),
             OptionalLong.empty()));
   }
 
