@@ -11,7 +11,7 @@ public final class Durations {
   private static final long BILLION = 1_000_000_000;
 
   private static final Pattern PART =
-      Pattern.compile("\\s*([0-9]{1,12})(?:\\.([0-9]{1,9}))?\\s*([a-z]+)\\s*");
+      Pattern.compile("\\s*([0-9]{1,12})(?:\\.([0-9]{1,9}))?\\s*([a-zµμ]+)\\s*");
 
   private Durations() {}
 
@@ -60,6 +60,8 @@ public final class Durations {
 
   private static long unitNanos(String unit, String text) {
     return switch (unit) {
+      case "ns" -> 1L;
+      case "us", "µs", "μs" -> 1_000L;
       case "ms", "millis", "milliseconds" -> 1_000_000L;
       case "s", "sec", "secs", "second", "seconds" -> 1_000_000_000L;
       case "m", "min", "mins", "minute", "minutes" -> 60 * 1_000_000_000L;

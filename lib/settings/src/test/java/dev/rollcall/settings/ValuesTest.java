@@ -31,6 +31,8 @@ class ValuesTest {
     "2 Minutes, 120000",
     "1sec, 1000",
     "1d, 86400000",
+    "2000us, 2",
+    "1500µs 500000ns, 2",
   })
   void durationsAreParsed(String text, long millis) {
     assertThat(Durations.parse(text)).hasMillis(millis);
