@@ -105,6 +105,11 @@ public final class Leases {
     return new KeptLease(leaseId, () -> loop.execute(() -> keeper.release(leaseId, listener)));
   }
 
+  /** Returns the hosts, each of which has the leases of its instances. */
+  public Hosts hosts() {
+    return new Hosts(wiring.caller(), wiring.namespace(), wiring.timeout());
+  }
+
   /** Runs the callback when the lease is lost, and ignores other events. */
   private record LossListener(Runnable onLoss) implements LeaseListener {
     @Override
