@@ -51,12 +51,11 @@ enum InstanceVocabulary implements Vocabulary<RegisteredInstance> {
   }
 
   @Override
-  public String mapName() {
-    return "meta";
+  public Optional<Function<String, Selector<RegisteredInstance>>> map(String name) {
+    return name.equals("meta") ? Optional.of(InstanceVocabulary::mapValue) : Optional.empty();
   }
 
-  @Override
-  public Selector<RegisteredInstance> mapValue(String key) {
+  private static Selector<RegisteredInstance> mapValue(String key) {
     return new Text<>(registered -> registered.instance().metadata().getOrDefault(key, ""));
   }
 

@@ -3,8 +3,10 @@ package dev.rollcall.store.filter;
 import com.google.re2j.Pattern;
 import dev.rollcall.store.filter.Token.Kind;
 import dev.rollcall.store.instance.InvalidRequest;
+import dev.rollcall.wire.InstanceRules;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -61,6 +63,7 @@ final class Parser<T> {
   private int depth;
   private int tests;
   private boolean isCostly;
+  private String lastName = "";
 
   Parser(Lexer lexer, Vocabulary<T> vocabulary, Regex regex) {
     this.lexer = lexer;
@@ -121,7 +124,7 @@ final class Parser<T> {
     }
     BiPredicate<T, FilterWork> test = test();
     tests++;
-    return new Expression.Test<>(test, textFrom(start));
+    return new Expression.Test<>(vocabulary.ofElements(lastName, test), textFrom(start));
   }
 
   /** Returns the text that was read from this position on, counted from 1. */
@@ -249,8 +252,10 @@ final class Parser<T> {
       }
       case Selector.ListOfTexts<T>(var property) ->
           (object, work) -> {
-            work.take(COMPARISON_STEPS);
-            return property.apply(object).contains(value);
+            Collection<?> list = property.apply(object);
+            // Only the lists in JSON objects can be longer than the tags of an instance.
+            work.take(COMPARISON_STEPS + Math.max(0, list.size() - InstanceRules.TAGS_MAX));
+            return list.contains(value);
           };
     };
   }
@@ -292,14 +297,16 @@ final class Parser<T> {
     if (name.kind() != Kind.WORD) {
       throw Lexer.invalid(name.position(), "a name is expected, not " + name);
     }
-    if (name.text().equals(vocabulary.mapName()) && next.is(Kind.SYMBOL, "[")) {
+    lastName = name.text();
+    var map = vocabulary.map(lastName);
+    if (map.isPresent() && next.is(Kind.SYMBOL, "[")) {
       take();
       Token key = take();
       if (key.kind() != Kind.QUOTED) {
         throw Lexer.invalid(key.position(), "a key in quotes is expected, not " + key);
       }
       expectSymbol("]");
-      return vocabulary.mapValue(key.text());
+      return map.get().apply(key.text());
     }
     return vocabulary
         .property(name.text())

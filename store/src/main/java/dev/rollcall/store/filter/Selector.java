@@ -13,5 +13,5 @@ sealed interface Selector<T> {
   record Text<T>(Function<T, String> property) implements Selector<T> {}
 
   /** A list of texts. */
-  record ListOfTexts<T>(Function<T, Collection<String>> property) implements Selector<T> {}
+  record ListOfTexts<T>(Function<T, Collection<?>> property) implements Selector<T> {}
 }

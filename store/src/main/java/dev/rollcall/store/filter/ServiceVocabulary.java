@@ -4,6 +4,7 @@ import dev.rollcall.store.filter.Selector.ListOfTexts;
 import dev.rollcall.store.filter.Selector.Text;
 import dev.rollcall.store.instance.ServiceSummary;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The names in filters of services, and the properties that they refer to. */
 enum ServiceVocabulary implements Vocabulary<ServiceSummary> {
@@ -30,12 +31,11 @@ enum ServiceVocabulary implements Vocabulary<ServiceSummary> {
   }
 
   @Override
-  public String mapName() {
-    return "labels";
+  public Optional<Function<String, Selector<ServiceSummary>>> map(String name) {
+    return name.equals("labels") ? Optional.of(ServiceVocabulary::mapValue) : Optional.empty();
   }
 
-  @Override
-  public Selector<ServiceSummary> mapValue(String key) {
+  private static Selector<ServiceSummary> mapValue(String key) {
     return new Text<>(service -> service.labels().getOrDefault(key, ""));
   }
 

@@ -1,6 +1,8 @@
 package dev.rollcall.store.filter;
 
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * The names in filters of one type of object, and the properties that they refer to.
@@ -11,11 +13,15 @@ interface Vocabulary<T> {
   /** The property with this name; empty for an unknown name. */
   Optional<Selector<T>> property(String name);
 
-  /** The name of the map whose values can be selected with brackets, as in {@code meta["a b"]}. */
-  String mapName();
+  /**
+   * The values of the map with this name by key, as in {@code meta["a b"]}; empty if it is no map.
+   */
+  Optional<Function<String, Selector<T>>> map(String name);
 
-  /** The value of a key in that map. The key may contain any characters. */
-  Selector<T> mapValue(String key);
+  /** Applies a test to each element, if the name leads through a list of objects. */
+  default BiPredicate<T, FilterWork> ofElements(String name, BiPredicate<T, FilterWork> test) {
+    return test;
+  }
 
   /** All names, for error messages. */
   String names();
