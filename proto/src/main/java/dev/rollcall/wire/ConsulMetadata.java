@@ -10,6 +10,12 @@ public final class ConsulMetadata {
   public static final String KEY = "consul.fields";
 
   /**
+   * The metadata key under which an agent tells why the check of an instance fails, unless the
+   * catalog describes the instance.
+   */
+  public static final String CAUSE = "check";
+
+  /**
    * The service id, a string. It is unique on its host, while instance ids are unique in a service.
    */
   public static final String ID = "id";

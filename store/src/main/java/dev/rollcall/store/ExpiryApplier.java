@@ -1,6 +1,7 @@
 package dev.rollcall.store;
 
 import dev.rollcall.store.base.Invariant;
+import dev.rollcall.store.catalog.CatalogEditor;
 import dev.rollcall.store.command.Change;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Outcome;
@@ -26,12 +27,14 @@ final class ExpiryApplier {
   private final RegistryState state;
   private final RevisionWriter writer;
   private final RowWriter rows;
+  private final CatalogEditor catalog;
 
-  ExpiryApplier(RegistryState state, RevisionWriter writer, RowWriter rows) {
+  ExpiryApplier(RegistryState state, RevisionWriter writer, RowWriter rows, CatalogEditor catalog) {
     this.counters = state.counters;
     this.state = state;
     this.writer = writer;
     this.rows = rows;
+    this.catalog = catalog;
   }
 
   Outcome apply(Command.EngageGuard command) {
@@ -55,7 +58,6 @@ final class ExpiryApplier {
   Outcome apply(Command.ExpireLeases command) {
     int expired = 0;
     int removed = 0;
-    int changed = 0;
     for (long leaseId : command.leaseIds()) {
       var found = leases().find(leaseId);
       // The lease may have ended since the leader proposed the command, or be in the list twice.
@@ -64,15 +66,17 @@ final class ExpiryApplier {
       }
       var lease = found.get();
       if (isNeededForFloor(lease)) {
-        changed += lease.isSuspect() ? 0 : setSuspect(lease, true);
+        if (!lease.isSuspect()) {
+          setSuspect(lease, true);
+        }
       } else {
-        changed += writer.endLease(lease, Change.Cause.EXPIRED);
+        catalog.ending(lease, Change.Cause.EXPIRED);
+        writer.endLease(lease, Change.Cause.EXPIRED);
         expired++;
         removed += lease.instances().size();
       }
     }
-    return new Outcome.LeasesExpired(
-        changed > 0 ? writer.commit() : counters.revision, expired, removed);
+    return new Outcome.LeasesExpired(writer.commitIfChanged(), expired, removed);
   }
 
   Outcome apply(Command.SuspectLeases command) {
@@ -97,8 +101,7 @@ final class ExpiryApplier {
         changed += setSuspect(lease.get(), areSuspect);
       }
     }
-    return new Outcome.LeasesMarked(
-        changed == 0 ? counters.revision : writer.commit(), marked, changed);
+    return new Outcome.LeasesMarked(writer.commitIfChanged(), marked, changed);
   }
 
   /**
@@ -125,6 +128,7 @@ final class ExpiryApplier {
   private int setSuspect(Lease lease, boolean isSuspect) {
     leases().setSuspect(lease.id(), isSuspect);
     rows.putLease(lease.withSuspicion(isSuspect));
+    catalog.suspicionChanged(lease.id());
     int changed = 0;
     for (var key : lease.instances()) {
       var live = state.instances.live(key);

@@ -38,16 +38,19 @@ final class LogApplier {
     var counters = state.counters;
     var instances = state.instances;
     var usableLeases = new UsableLeases(counters, state.leases, state.access);
+    var catalog = new CatalogApplier(state, usableLeases, revisions);
     var appliers =
         new RequestExecutor.Appliers(
-            new RegistrationApplier(counters, instances, state.leases, usableLeases, revisions),
+            new RegistrationApplier(
+                counters, instances, state.leases, usableLeases, revisions, catalog.editor()),
             new InstanceStateApplier(counters, instances, state.overrides, revisions),
             new SpecApplier(counters, instances, revisions),
-            new ExpiryApplier(state, revisions, rows),
+            new ExpiryApplier(state, revisions, rows, catalog.editor()),
             new KeyApplier(counters, state.keys, state.leases, usableLeases, revisions),
             new FeatureLevelApplier(counters, features, rows),
             new CompactionApplier(counters, instances, state.changeLog, rows),
-            new AccessApplier(counters, state.access, rows));
+            new AccessApplier(counters, state.access, rows),
+            catalog);
     executor = new RequestExecutor(counters, state.sessions, appliers, rows);
   }
 
