@@ -306,6 +306,35 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/ReleaseGuardResponse' } } }
         4XX: { $ref: '#/components/responses/Error' }
         default: { $ref: '#/components/responses/Error' }
+  /v1/hosts:
+    get:
+      operationId: listHosts
+      summary: Lists hosts in order of name, from the state of this node.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - { name: silent_only, in: query, description: Whether to list only hosts whose lease has expired., schema: { type: boolean } }
+        - { name: after, in: query, description: The last name of the previous page., schema: { type: string } }
+      responses:
+        '200':
+          description: A page of hosts.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ListHostsResponse' } } }
+        4XX: { $ref: '#/components/responses/Error' }
+        default: { $ref: '#/components/responses/Error' }
+  /v1/hosts/{host}:
+    parameters:
+      - { name: host, in: path, required: true, description: The name of the host., schema: { type: string } }
+    delete:
+      operationId: removeHost
+      summary: Removes a host with its leases and instances.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - { name: silent_since_millis, in: query, description: Removes the host only if it has been silent since this time or longer., schema: { $ref: '#/components/schemas/Int64' } }
+      responses:
+        '200':
+          description: Whether the host was removed.
+          content: { application/json: { schema: { $ref: '#/components/schemas/RemoveHostResponse' } } }
+        4XX: { $ref: '#/components/responses/Error' }
+        default: { $ref: '#/components/responses/Error' }
   /v1/access/check:
     get:
       operationId: checkAccess
@@ -794,6 +823,58 @@ components:
         header: { $ref: '#/components/schemas/ResponseHeader', description: 'Contains the revision of the registry.' }
         wasEngaged: { type: boolean, description: 'Whether the guard was engaged.' }
         suspects: { type: integer, minimum: 0, maximum: 4294967295, description: 'The number of leases that may now expire.' }
+    ListHostsResponse:
+      type: object
+      description: 'A page of hosts, without the texts of their checks.'
+      additionalProperties: false
+      properties:
+        header: { $ref: '#/components/schemas/ResponseHeader', description: 'Contains the revision of the node.' }
+        hosts: { type: array, items: { $ref: '#/components/schemas/Host' }, description: 'Up to 1,000 hosts.' }
+        more: { type: boolean, description: 'Whether there are more.' }
+    RemoveHostResponse:
+      type: object
+      description: 'The result of the removal of a host.'
+      additionalProperties: false
+      properties:
+        header: { $ref: '#/components/schemas/ResponseHeader', description: 'Contains the revision of the removal.' }
+        removed: { type: boolean, description: 'Whether the host was removed.' }
+    Host:
+      type: object
+      description: 'A machine.'
+      additionalProperties: false
+      properties:
+        namespace: { type: string, description: 'The namespace of its leases.' }
+        name: { type: string, description: 'Its name; case-insensitive.' }
+        address: { type: string, description: 'IP address or DNS name.' }
+        metadata: { type: object, additionalProperties: { type: string }, description: 'Pairs such as the zone.' }
+        taggedAddresses: { type: object, additionalProperties: { type: string }, description: 'Further addresses by their tags.' }
+        checks: { type: array, items: { $ref: '#/components/schemas/HealthCheck' }, description: 'The checks of the whole host.' }
+        leaseIds: { type: array, items: { $ref: '#/components/schemas/Int64' }, description: 'The leases of its instances.' }
+        leaving: { type: boolean, description: 'Whether its agent stops in order.' }
+        external: { type: boolean, description: 'Whether the host has no agent.' }
+        id: { type: string, description: 'The node id that a client of Consul has given.' }
+        silentSinceMillis: { $ref: '#/components/schemas/Int64', description: 'Wall-clock time at which its lease expired; 0 unless the host is silent.' }
+        lostInstances: { type: integer, minimum: 0, maximum: 4294967295, description: 'The number of instances that it had then.' }
+        healthyRevision: { $ref: '#/components/schemas/Int64', description: 'The revision since which its leases were always renewed in time; otherwise 0.' }
+        createRevision: { $ref: '#/components/schemas/Int64', description: 'The revision at which it was first recorded.' }
+        modRevision: { $ref: '#/components/schemas/Int64', description: 'The revision of the last change of its name, id, addresses or metadata.' }
+    HealthCheck:
+      type: object
+      description: 'A health check with its last result.'
+      additionalProperties: false
+      properties:
+        id: { type: string, description: 'Unique on its host.' }
+        name: { type: string, description: 'The name for people.' }
+        status: { $ref: '#/components/schemas/CheckStatus', description: 'The last result.' }
+        notes: { type: string, description: 'Text from the definition of the check.' }
+        output: { type: string, description: 'Text of the last result.' }
+        type: { type: string, description: 'The kind of check, such as "http".' }
+        interval: { type: string, description: 'The time between two probes.' }
+        timeout: { type: string, description: 'The time limit of a probe.' }
+        definition: { type: string, description: 'The definition as JSON, for checks that another program runs.' }
+        createRevision: { $ref: '#/components/schemas/Int64', description: 'The revision at which it was first recorded.' }
+        modRevision: { $ref: '#/components/schemas/Int64', description: 'The revision of its last change.' }
+        healthyRevision: { $ref: '#/components/schemas/Int64', description: 'The revision since which it has not been critical; 0 while it is.' }
     CheckAccessResponse:
       type: object
       description: 'The role and the rights of the caller.'
@@ -1230,6 +1311,15 @@ components:
         - UNAUTHENTICATED
         - NOT_PERMITTED
         - NAMESPACE_FULL
+        - HOST_IN_USE
+    CheckStatus:
+      type: string
+      description: 'The result of a check.'
+      enum:
+        - CHECK_STATUS_UNSPECIFIED
+        - CHECK_STATUS_PASSING
+        - CHECK_STATUS_WARNING
+        - CHECK_STATUS_CRITICAL
     Lifecycle:
       type: string
       description: 'The lifecycle of an instance.'

@@ -1,5 +1,6 @@
 package dev.rollcall.server;
 
+import dev.rollcall.raft.core.Role;
 import dev.rollcall.raft.driver.Clock;
 import dev.rollcall.server.access.AccessService;
 import dev.rollcall.server.access.Authorizer;
@@ -23,19 +24,25 @@ import dev.rollcall.server.gateway.spi.NodeParts;
 import dev.rollcall.server.gateway.spi.NodeParts.GrpcStreams;
 import dev.rollcall.server.gateway.spi.NodeParts.OwnServices;
 import dev.rollcall.server.gateway.spi.Protocol;
+import dev.rollcall.server.hosts.HostsService;
+import dev.rollcall.server.hosts.SilentHosts;
 import dev.rollcall.server.keys.KeysService;
 import dev.rollcall.server.metrics.NodeMetrics;
 import dev.rollcall.server.operations.OperationsService;
 import dev.rollcall.server.registration.RegistrationService;
 import dev.rollcall.server.request.Call;
+import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.request.Refusal;
 import dev.rollcall.server.request.RequestHandler;
 import dev.rollcall.store.access.Need;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.v1.DiscoveryGrpc;
+import dev.rollcall.v1.HostsGrpc;
 import dev.rollcall.v1.KeysGrpc;
 import io.grpc.ServerServiceDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -95,6 +102,11 @@ final class ClientServices implements AutoCloseable {
         "http.answers.bytes",
         "Memory of answers over HTTP",
         ResponseMemory::bytes);
+    metrics.gauge(
+        () -> parts.handler().view(Caller.NODE).catalog(),
+        "hosts.silent",
+        "Hosts that are kept although the lease of their agent has expired",
+        Catalog::silentCount);
   }
 
   /**
@@ -120,6 +132,24 @@ final class ClientServices implements AutoCloseable {
         .ports()
         .openToClients(HistoryCheck.before(grpc, parts.node().headers.historyId()), gateway(http));
     parts.node().updateHealth();
+    sweepSilentHosts();
+  }
+
+  private void sweepSilentHosts() {
+    var silent =
+        new SilentHosts(
+            parts.handler(),
+            parts.config().silentHostRetention(),
+            () -> parts.node().status().role() == Role.LEADER,
+            parts.node().registry.clusterClock());
+    long millis = SilentHosts.INTERVAL.toMillis();
+    var sweeps =
+        parts
+            .ports()
+            .clientLoops
+            .timer()
+            .scheduleWithFixedDelay(silent::sweep, millis, millis, TimeUnit.MILLISECONDS);
+    protocolClosers.add(() -> sweeps.cancel(false));
   }
 
   /** Ends the streams of keepalives and of the protocols. */
@@ -148,6 +178,7 @@ final class ClientServices implements AutoCloseable {
         new DiscoveryService(
             parts.handler(), headers, rowThreads, filteredResponses, historyService),
         new OperationsService(parts.handler(), headers, parts.clock()),
+        new HostsService(parts.handler(), headers, parts.clock()),
         parts.ports().calls);
   }
 
@@ -185,6 +216,7 @@ final class ClientServices implements AutoCloseable {
             DiscoveryGrpc.getResolveAtMethod(),
             DiscoveryGrpc.getGetInstanceMethod()),
         ownServices.operations().grpc(),
+        responseLimit.limit(ownServices.hosts().grpc(), HostsGrpc.getListHostsMethod()),
         responseLimit.limit(keys.grpc(), KeysGrpc.getGetKeyMethod(), KeysGrpc.getRangeKeysMethod()),
         parts.access().grpc(),
         parts.cluster().grpc());

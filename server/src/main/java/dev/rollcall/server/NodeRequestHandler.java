@@ -53,6 +53,9 @@ import java.util.function.Consumer;
  * apply thread, which completes the reads.
  */
 public final class NodeRequestHandler implements RequestHandler {
+  private static final Executor AFTER_CHANGE =
+      task -> Thread.ofVirtual().name("changed").start(task);
+
   private final Registry registry;
   private final RegistryStore store;
   private final WatchPump watches;
@@ -212,8 +215,17 @@ public final class NodeRequestHandler implements RequestHandler {
   public CompletableFuture<Void> changed(
       Caller caller, Optional<ServiceKey> service, long revision) {
     var changed = new CompletableFuture<Void>();
-    Executor answers = task -> Thread.ofVirtual().name("changed").start(task);
-    callFromLoop(() -> registry.awaitChange(service, revision, changed, answers), changed);
+    callFromLoop(() -> registry.awaitChange(service, revision, changed, AFTER_CHANGE), changed);
+    return changed;
+  }
+
+  @Override
+  public CompletableFuture<Void> changedInCatalog(
+      Optional<ServiceKey> service, String foldedNamespace, long revision) {
+    CompletableFuture<Void> changed = changed(Caller.NODE, service, revision);
+    callFromLoop(
+        () -> registry.awaitCatalog(service, foldedNamespace, revision, changed, AFTER_CHANGE),
+        changed);
     return changed;
   }
 

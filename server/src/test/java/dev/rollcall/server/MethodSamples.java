@@ -11,6 +11,7 @@ import dev.rollcall.v1.CheckAccessRequest;
 import dev.rollcall.v1.CheckupRequest;
 import dev.rollcall.v1.ClearOverrideRequest;
 import dev.rollcall.v1.ClusterGrpc;
+import dev.rollcall.v1.ConsulService;
 import dev.rollcall.v1.CreateTokenRequest;
 import dev.rollcall.v1.CreateWatch;
 import dev.rollcall.v1.DeleteKeysRequest;
@@ -26,6 +27,8 @@ import dev.rollcall.v1.GetKeyRequest;
 import dev.rollcall.v1.GetServiceSpecRequest;
 import dev.rollcall.v1.GrantLeaseRequest;
 import dev.rollcall.v1.GuardStatusRequest;
+import dev.rollcall.v1.Host;
+import dev.rollcall.v1.HostsGrpc;
 import dev.rollcall.v1.InitAccessRequest;
 import dev.rollcall.v1.KeepAliveRequest;
 import dev.rollcall.v1.KeyDelete;
@@ -33,6 +36,7 @@ import dev.rollcall.v1.KeyOperation;
 import dev.rollcall.v1.KeysGrpc;
 import dev.rollcall.v1.Lifecycle;
 import dev.rollcall.v1.ListChangesRequest;
+import dev.rollcall.v1.ListHostsRequest;
 import dev.rollcall.v1.ListNamespacesRequest;
 import dev.rollcall.v1.ListOverridesRequest;
 import dev.rollcall.v1.ListRefusalsRequest;
@@ -44,6 +48,7 @@ import dev.rollcall.v1.MoveMemberRequest;
 import dev.rollcall.v1.OpenSessionRequest;
 import dev.rollcall.v1.OperationsGrpc;
 import dev.rollcall.v1.PromoteMemberRequest;
+import dev.rollcall.v1.PutHostRequest;
 import dev.rollcall.v1.PutKeyRequest;
 import dev.rollcall.v1.PutServiceSpecRequest;
 import dev.rollcall.v1.RaiseFeatureLevelRequest;
@@ -51,6 +56,7 @@ import dev.rollcall.v1.RangeKeysRequest;
 import dev.rollcall.v1.RegisterRequest;
 import dev.rollcall.v1.RegistrationGrpc;
 import dev.rollcall.v1.ReleaseGuardRequest;
+import dev.rollcall.v1.RemoveHostRequest;
 import dev.rollcall.v1.RemoveMemberRequest;
 import dev.rollcall.v1.ReplaceMemberRequest;
 import dev.rollcall.v1.ResolveAtRequest;
@@ -102,6 +108,7 @@ final class MethodSamples {
                   DiscoveryGrpc.getServiceDescriptor(),
                   KeysGrpc.getServiceDescriptor(),
                   OperationsGrpc.getServiceDescriptor(),
+                  HostsGrpc.getServiceDescriptor(),
                   ClusterGrpc.getServiceDescriptor(),
                   AccessGrpc.getServiceDescriptor(),
                   AggregatedDiscoveryServiceGrpc.getServiceDescriptor(),
@@ -115,6 +122,7 @@ final class MethodSamples {
     discovery(methods);
     keys(methods);
     operations(methods);
+    hosts(methods);
     cluster(methods);
     put(
         methods,
@@ -372,6 +380,23 @@ final class MethodSamples {
         methods,
         OperationsGrpc.getReleaseGuardMethod(),
         ReleaseGuardRequest.newBuilder().setActor("x").build());
+  }
+
+  private static void hosts(Map<MethodDescriptor<?, ?>, Sample> methods) {
+    var request =
+        PutHostRequest.newBuilder()
+            .setHost(Host.newBuilder().setName("h").addLeaseIds(1))
+            .addServices(ConsulService.newBuilder().setName("pay").setId("s"));
+    put(methods, HostsGrpc.getPutHostMethod(), request.build());
+    put(
+        methods,
+        HostsGrpc.getRemoveHostMethod(),
+        RemoveHostRequest.newBuilder().setName("h").build());
+    put(
+        methods,
+        HostsGrpc.getListHostsMethod(),
+        ListHostsRequest.getDefaultInstance(),
+        AccessNeed.ALLOWED);
   }
 
   private static void put(

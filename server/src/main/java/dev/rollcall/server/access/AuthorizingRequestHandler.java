@@ -137,6 +137,12 @@ public final class AuthorizingRequestHandler implements RequestHandler {
   }
 
   @Override
+  public CompletableFuture<Void> changedInCatalog(
+      Optional<ServiceKey> service, String foldedNamespace, long revision) {
+    return handler.changedInCatalog(service, foldedNamespace, revision);
+  }
+
+  @Override
   public CompletableFuture<Void> overdue(Call call) {
     return handler.overdue(call);
   }

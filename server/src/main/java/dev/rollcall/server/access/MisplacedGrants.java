@@ -2,6 +2,7 @@ package dev.rollcall.server.access;
 
 import dev.rollcall.store.access.Grant;
 import dev.rollcall.store.access.Right;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.instance.ServiceKey;
 import dev.rollcall.store.kv.KeyView;
 import java.util.ArrayList;
@@ -28,7 +29,10 @@ final class MisplacedGrants {
 
   MisplacedGrants(KeyView keys) {
     this.keys = keys;
-    namespaces = keys.namespaces(NAMESPACES_MAX);
+    namespaces =
+        keys.namespaces(NAMESPACES_MAX).stream()
+            .filter(it -> !it.equals(Catalog.NAMESPACE))
+            .toList();
   }
 
   /** Returns a warning for each grant of a role that looks misplaced. */

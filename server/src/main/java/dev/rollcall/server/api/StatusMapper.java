@@ -68,6 +68,7 @@ public final class StatusMapper {
           REVISION_MISMATCH,
           TOO_MANY_KEYS,
           FEATURE_LEVEL_TOO_LOW,
+          HOST_IN_USE,
           FEATURE_LEVEL_UNSUPPORTED ->
           Status.Code.FAILED_PRECONDITION;
       case LEASE_FULL, OVERLOADED, DISK_LOW, MEMORY_LOW, TOO_MANY_WATCHES, NAMESPACE_FULL ->

@@ -1,5 +1,6 @@
 package dev.rollcall.server.config;
 
+import dev.rollcall.dns.QueryHandler;
 import dev.rollcall.server.config.ServerConfig.DiskRoom;
 import dev.rollcall.server.config.ServerConfig.Dns;
 import dev.rollcall.server.config.ServerConfig.Limits;
@@ -194,7 +195,8 @@ public final class ConfigReader {
         optional(Setting.HTTP_PROXIES, Subnet::parseAll).orElse(List.of()),
         new Dns(
             optional(Setting.DNS_LISTEN, HostPort::parse),
-            optional(Setting.DNS_ROLE, role -> role).orElse("")),
+            optional(Setting.DNS_ROLE, role -> role).orElse(""),
+            value(Setting.DNS_UDP_SIZE, QueryHandler::parseUdpBytes)),
         tls(),
         file(Setting.AUDIT_FILE),
         value(Setting.ACCESS_REQUIRED, ConfigReader::isTrue),
@@ -215,6 +217,7 @@ public final class ConfigReader {
             value(Setting.CHANGE_LOG_AGE, Durations::parse).toMillis(),
             value(Setting.CHANGE_LOG_REVISIONS, ConfigReader::positiveCount),
             value(Setting.CHANGE_LOG_BYTES, ConfigReader::positiveBytes)),
+        optional(Setting.SILENT_HOST_RETENTION, Durations::parse),
         new DiskRoom(
             value(Setting.DISK_LOW, Sizes::parse), value(Setting.DISK_RESERVE, Sizes::parse)),
         new Output(

@@ -27,6 +27,7 @@ import java.util.Set;
  * @param limits limits for clients
  * @param logSegmentBytes size of one file of the Raft log
  * @param changeLog how much of the change log is kept
+ * @param silentHostRetention absent when the default depends on the cluster
  * @param diskRoom free space below which the disk counts as nearly full, and the reserved space
  * @param written all settings as text, including defaults
  */
@@ -49,6 +50,7 @@ public record ServerConfig(
     Limits limits,
     long logSegmentBytes,
     ChangeLogRetention changeLog,
+    Optional<Duration> silentHostRetention,
     DiskRoom diskRoom,
     Output output,
     Map<Setting, String> written) {
@@ -118,8 +120,9 @@ public record ServerConfig(
    *
    * @param bind absent when it is off
    * @param role role whose rights determine the visible services; empty for anonymous callers
+   * @param udpBytesMax maximum size of a response over UDP
    */
-  public record Dns(Optional<HostPort> bind, String role) {}
+  public record Dns(Optional<HostPort> bind, String role, int udpBytesMax) {}
 
   /**
    * The limits for clients; 0 means no limit, except for {@code requestsInFlight}.

@@ -145,6 +145,16 @@ public enum Setting {
       "",
       ""),
 
+  /** The maximum size of a DNS response over UDP. */
+  DNS_UDP_SIZE(
+      "dns-udp-size",
+      "BYTES",
+      "65507",
+      "Maximum size of a DNS response over UDP, from 512, whatever size a client accepts. Set"
+          + " 1232 in a network that drops fragments.",
+      "",
+      ""),
+
   /** Whether the port for clients accepts TLS, plain text, or both. */
   CLIENT_TLS(
       "client-tls",
@@ -400,6 +410,18 @@ public enum Setting {
       "With larger files the log has fewer of them, but each one takes more space and more time to"
           + " preallocate.",
       "Must be at least 1MiB. With less than 4MiB the node constantly preallocates files."),
+
+  /** The time for which silent hosts are kept. */
+  SILENT_HOST_RETENTION(
+      "silent-host-retention",
+      "DURATION",
+      "",
+      "Time for which Consul's clients see the instances of a host as critical after the lease of"
+          + " its agent has expired. Default: 72h, but 0s in a cluster that began below feature"
+          + " level 6.",
+      "With 0s, alerts on dead targets cannot fire. Otherwise programs that ask without 'passing'"
+          + " get dead instances too, as with Consul.",
+      "Set the same value on every node."),
 
   /** The time for which the change log is kept. */
   CHANGE_LOG_AGE(

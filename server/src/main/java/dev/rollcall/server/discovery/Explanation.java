@@ -1,6 +1,7 @@
 package dev.rollcall.server.discovery;
 
 import dev.rollcall.server.request.ReadView;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Removal;
 import dev.rollcall.store.filter.Filter;
 import dev.rollcall.store.instance.InstanceKey;
@@ -16,6 +17,8 @@ import dev.rollcall.v1.ExplainRequest;
 import dev.rollcall.v1.ExplainResponse;
 import dev.rollcall.v1.Finding;
 import dev.rollcall.v1.FindingKind;
+import dev.rollcall.wire.ConsulMetadata;
+import dev.rollcall.wire.consul.CheckStatuses;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,9 +29,6 @@ import java.util.Optional;
  * @param nearness distance of instances from the callers
  */
 record Explanation(InstanceKey key, Selection selection, LocalityDistance nearness) {
-  /** The metadata key whose value explains why an instance is not UP. */
-  private static final String CHECK = "check";
-
   /** Parses the request for an explanation. */
   static Explanation of(ExplainRequest request) {
     var named = request.getKey();
@@ -117,7 +117,7 @@ record Explanation(InstanceKey key, Selection selection, LocalityDistance nearne
           "it is registered since revision %d, in incarnation %d, and changed last at revision %d"
               .formatted(it.createRevision(), it.instance().incarnation(), it.modRevision()));
       lease(it, view);
-      standing(it);
+      standing(it, view.catalog());
       if (it.instance().weight() == 0) {
         add(
             FindingKind.FINDING_KIND_WEIGHT,
@@ -161,13 +161,13 @@ record Explanation(InstanceKey key, Selection selection, LocalityDistance nearne
      * Adds the reported status, and an override or drain that takes precedence. Only the one that
      * determines the effective status can exclude the instance.
      */
-    private void standing(RegisteredInstance it) {
+    private void standing(RegisteredInstance it, Catalog catalog) {
       boolean isOut = it.effectiveStatus() != Status.UP;
       StatusCause cause = it.statusCause();
       add(
           FindingKind.FINDING_KIND_REPORTED,
           isOut && (cause == StatusCause.REPORTED || cause == StatusCause.SUSPECT),
-          "it reports " + it.instance().status() + cause(it));
+          "it reports " + it.instance().status() + cause(it, catalog));
       if (it.state().lifecycle() != Lifecycle.ACTIVE) {
         add(
             FindingKind.FINDING_KIND_LIFECYCLE,
@@ -187,8 +187,17 @@ record Explanation(InstanceKey key, Selection selection, LocalityDistance nearne
     }
 
     /** The reason from the program that checks a service, such as the agent. */
-    private static String cause(RegisteredInstance it) {
-      String reason = it.instance().metadata().getOrDefault(CHECK, "");
+    private static String cause(RegisteredInstance it, Catalog catalog) {
+      String reason =
+          catalog.checksOf(it).stream()
+              .filter(CheckStatuses::isCritical)
+              .map(check ->
+                  check.getOutput().isEmpty()
+                      ? check.getName() + " " + check.getNotes()
+                      : check.getOutput())
+              .findFirst()
+              .orElse(it.instance().metadata().getOrDefault(ConsulMetadata.CAUSE, ""))
+              .strip();
       return it.instance().status() == Status.UP || reason.isEmpty() ? "" : ": " + reason;
     }
 

@@ -36,6 +36,8 @@ public final class SheddableWrites {
           case Command.PutKey put -> put.leaseId() == 0;
           case Command.Transact transact ->
               transact.success().stream().noneMatch(KeyOperation.Delete.class::isInstance);
+          // An agent reports a failed check here first, and only then in the instance.
+          case Command.PutHost put -> false;
           default -> true;
         };
   }

@@ -1,6 +1,7 @@
 package dev.rollcall.server.replication;
 
 import dev.rollcall.store.RegistryStore;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Change;
 import dev.rollcall.store.command.RevisionChanges;
 import dev.rollcall.store.instance.ServiceKey;
@@ -21,8 +22,7 @@ final class ServiceWaits {
   private static final int SWEPT_MIN = 64;
 
   private final RegistryStore store;
-  // Guarded by this; the key without a service is for changes of any service.
-  private final Map<Optional<ServiceKey>, List<Wait>> waits = new HashMap<>();
+  private final Map<Subject, List<Wait>> waits = new HashMap<>(); // guarded by this
   // Guarded by this. Waits added since abandoned ones were last removed, and the number at which
   // they are removed again.
   private int added;
@@ -36,6 +36,14 @@ final class ServiceWaits {
    */
   private record Wait(CompletableFuture<Void> changed, Executor answers) {}
 
+  /**
+   * The changes that end a wait.
+   *
+   * @param service absent for any service
+   * @param isCatalog whether they are those of hosts and checks, instead of instances and specs
+   */
+  private record Subject(Optional<ServiceKey> service, boolean isCatalog) {}
+
   ServiceWaits(RegistryStore store) {
     this.store = store;
   }
@@ -46,9 +54,24 @@ final class ServiceWaits {
       long revision,
       CompletableFuture<Void> changed,
       Executor answers) {
-    boolean isComplete = add(service, new Wait(changed, answers));
+    boolean isComplete = add(new Subject(service, false), new Wait(changed, answers));
     // Checked after adding the wait: earlier changes are visible here, and later ones complete it.
     if (isComplete || revisionOf(service) > revision) {
+      changed.complete(null);
+    }
+  }
+
+  /** See {@link Registry#awaitCatalog}. */
+  void awaitCatalog(
+      Optional<ServiceKey> service,
+      String foldedNamespace,
+      long revision,
+      CompletableFuture<Void> changed,
+      Executor answers) {
+    boolean isComplete = add(new Subject(service, true), new Wait(changed, answers));
+    var catalog = new Catalog(store.keyView());
+    long last = service.map(catalog::changedAt).orElseGet(() -> catalog.changedAt(foldedNamespace));
+    if (isComplete || last > revision) {
       changed.complete(null);
     }
   }
@@ -77,7 +100,7 @@ final class ServiceWaits {
   }
 
   /** Adds a wait; returns whether the change has already happened or the node is stopping. */
-  private synchronized boolean add(Optional<ServiceKey> service, Wait wait) {
+  private synchronized boolean add(Subject subject, Wait wait) {
     if (isClosed) {
       return true;
     }
@@ -88,7 +111,7 @@ final class ServiceWaits {
       added = size();
       sweptAt = 2 * added + SWEPT_MIN;
     }
-    waits.computeIfAbsent(service, key -> new ArrayList<>()).add(wait);
+    waits.computeIfAbsent(subject, key -> new ArrayList<>()).add(wait);
     return false;
   }
 
@@ -104,16 +127,18 @@ final class ServiceWaits {
     for (var revision : revisions) {
       for (var change : revision.changes()) {
         if (change instanceof Change.OfService it) {
-          removed.addAll(remove(Optional.of(it.service())));
-          removed.addAll(remove(Optional.empty()));
+          removed.addAll(remove(new Subject(Optional.of(it.service()), false)));
+          removed.addAll(remove(new Subject(Optional.empty(), false)));
+        } else if (Catalog.contains(change)) {
+          removed.addAll(remove(new Subject(Catalog.changedService(change), true)));
         }
       }
     }
     return removed;
   }
 
-  private List<Wait> remove(Optional<ServiceKey> service) {
-    var waiting = waits.remove(service);
+  private List<Wait> remove(Subject subject) {
+    var waiting = waits.remove(subject);
     return waiting == null ? List.of() : waiting;
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.server.request;
 
+import dev.rollcall.store.ChangeLogReader;
 import dev.rollcall.store.ChangeLogVisitor;
 import dev.rollcall.store.ChangedPaths;
 import dev.rollcall.store.GuardView;
@@ -10,6 +11,7 @@ import dev.rollcall.store.access.AccessRules;
 import dev.rollcall.store.access.Grant;
 import dev.rollcall.store.access.Need;
 import dev.rollcall.store.access.Right;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Removal;
 import dev.rollcall.store.instance.InstanceKey;
 import dev.rollcall.store.instance.RegisteredInstance;
@@ -30,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -280,6 +283,20 @@ public final class ReadView {
       Need need, long revision, String foldedNamespace, ChangedPaths wanted, long bytesMax) {
     permit.require(need);
     return new PastState(store).keys(revision, foldedNamespace, wanted, bytesMax);
+  }
+
+  /**
+   * Reads the change log; may wait for a disk. The caller must use only the changes of keys in this
+   * namespace.
+   */
+  public <T> T readKeyLog(String foldedNamespace, Function<ChangeLogReader, T> reading) {
+    permit.require(Need.allKeys(Right.READ_KEYS, foldedNamespace, ""));
+    return store.readLog(reading);
+  }
+
+  /** The hosts and their checks. The caller must leave out the services that it may not show. */
+  public Catalog catalog() {
+    return new Catalog(store.keyView());
   }
 
   /** The guard of a namespace against mass expiry, if it was ever engaged. */

@@ -93,6 +93,13 @@ public interface RequestHandler {
   CompletableFuture<Void> changed(Caller caller, Optional<ServiceKey> service, long revision);
 
   /**
+   * Waits as {@link #changed} does, but also for a change of the hosts and checks of a service, or
+   * without a service for any change of the catalog in a namespace. Checks no rights.
+   */
+  CompletableFuture<Void> changedInCatalog(
+      Optional<ServiceKey> service, String foldedNamespace, long revision);
+
+  /**
    * Waits until the deadline of a call has passed, or the node stops. A caller that no longer waits
    * completes the future itself.
    */

@@ -378,6 +378,7 @@ class ConfigReaderTest {
       case CLIENT_LISTEN, CLIENT_ADVERTISE, PEER_LISTEN, PEER_ADVERTISE, HTTP_LISTEN, DNS_LISTEN ->
           "localhost:9";
       case DNS_ROLE -> "resolver";
+      case DNS_UDP_SIZE -> "1232";
       case MEMBERS -> "127.0.0.1:7401,127.0.0.2:7401";
       case JOIN -> "127.0.0.2:7401";
       case PROTOCOLS, HTTP_APIS -> "prometheus";
@@ -406,7 +407,7 @@ class ConfigReaderTest {
           NAMESPACE_KEYS_MAX ->
           "17";
       case LOG_SEGMENT_SIZE -> "4MiB";
-      case CHANGE_LOG_AGE -> "60s";
+      case CHANGE_LOG_AGE, SILENT_HOST_RETENTION -> "60s";
       case CHANGE_LOG_REVISIONS -> "1000";
       case CHANGE_LOG_BYTES -> "64MiB";
       case DISK_LOW -> "300MiB";

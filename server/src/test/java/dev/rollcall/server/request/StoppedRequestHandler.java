@@ -51,6 +51,12 @@ public class StoppedRequestHandler implements RequestHandler {
   }
 
   @Override
+  public CompletableFuture<Void> changedInCatalog(
+      Optional<ServiceKey> service, String foldedNamespace, long revision) {
+    return CompletableFuture.failedFuture(refused());
+  }
+
+  @Override
   public CompletableFuture<Void> overdue(Call call) {
     return CompletableFuture.completedFuture(null);
   }

@@ -1,263 +1,127 @@
 package dev.rollcall.server.gateway.consul;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import dev.rollcall.store.instance.Endpoint;
-import dev.rollcall.store.instance.Instance;
+import com.google.gson.JsonNull;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.instance.RegisteredInstance;
-import dev.rollcall.store.instance.Status;
-import dev.rollcall.store.instance.StatusCause;
+import dev.rollcall.v1.CheckStatus;
+import dev.rollcall.v1.ConsulService;
+import dev.rollcall.v1.Host;
+import dev.rollcall.wire.consul.CheckStatuses;
+import dev.rollcall.wire.consul.ConsulObjects;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * An instance as Consul represents it: a service on a node, with health checks. The node is the
- * host of its first endpoint.
+ * An instance as Consul represents it: a service on a node, with health checks.
+ *
+ * @param instance empty for a node of the registry
+ * @param isLost whether the instance is no longer registered
  */
-final class ConsulEntry {
-  private static final String PASSING = "passing";
-  private static final String CRITICAL = "critical";
-  private static final String ADDRESS = "Address";
-  private static final String CREATE_INDEX = "CreateIndex";
-  private static final String MODIFY_INDEX = "ModifyIndex";
+record ConsulEntry(
+    ConsulNode node, ConsulService service, Optional<RegisteredInstance> instance, boolean isLost) {
+  /** An entry with every field, for the shapes of filters. */
+  static final ConsulEntry SAMPLE =
+      new ConsulEntry(ConsulNode.SAMPLE, ConsulObjects.SAMPLE_SERVICE, Optional.empty(), false);
 
-  /** Prefixes of the metadata keys under which other protocols store their fields. */
-  private static final List<String> RESERVED = List.of("eureka.", "consul.");
-
-  private final RegisteredInstance registered;
-  private final Instance instance;
-  private final Endpoint main;
-  private final ConsulFields fields;
-
-  ConsulEntry(RegisteredInstance registered) {
-    this.registered = registered;
-    instance = registered.instance();
-    main = instance.mainEndpoint();
-    fields = ConsulFields.of(instance);
+  /** Returns the entry of a registered instance. */
+  static ConsulEntry of(Catalog catalog, RegisteredInstance registered) {
+    Optional<Host> host = catalog.hostOf(registered);
+    return new ConsulEntry(
+        host.map(ConsulNode::new).orElseGet(() -> ConsulNode.of(registered.instance())),
+        host.flatMap(it -> catalog.service(it, registered.instance().key()))
+            .map(service -> DerivedService.withState(service, registered, catalog, host.get()))
+            .orElseGet(() -> DerivedService.of(registered, catalog.givenMetadata(registered))),
+        Optional.of(registered),
+        false);
   }
 
-  /** Returns the host, which is Consul's node. */
-  String host() {
-    return main.host();
+  /** Returns the entry of an instance that its host has lost. */
+  static ConsulEntry ofLost(Catalog catalog, Host host, RegisteredInstance lost) {
+    ConsulService service =
+        catalog
+            .service(host, lost.instance().key())
+            .orElseGet(() -> DerivedService.of(lost, Catalog.withoutCause(lost)));
+    return new ConsulEntry(
+        new ConsulNode(host),
+        host.getSilentSinceMillis() == 0 ? DerivedService.notBack(service, lost) : service,
+        Optional.of(lost),
+        true);
   }
 
-  /** Returns whether the instance is to receive traffic. */
-  boolean isPassing() {
-    return registered.effectiveStatus() == Status.UP;
-  }
-
-  /** Returns an entry of {@code /v1/health/service}: node, service and checks. */
-  JsonObject health() {
-    var entry = new JsonObject();
-    entry.add("Node", node());
-    entry.add("Service", service());
-    var checks = new JsonArray();
-    checks.add(nodeCheck());
-    checks().forEach(checks::add);
-    entry.add("Checks", checks);
-    return entry;
-  }
-
-  /** Returns an entry of {@code /v1/catalog/service}: node and service in one flat object. */
-  JsonObject catalog() {
-    var node = node();
-    var entry = new JsonObject();
-    for (String name : List.of("ID", "Node", ADDRESS, "Datacenter", "TaggedAddresses")) {
-      entry.add(name, node.get(name));
-    }
-    entry.add("NodeMeta", node.get("Meta"));
-    entry.addProperty("ServiceKind", "");
-    entry.addProperty("ServiceID", id());
-    entry.addProperty("ServiceName", name());
-    entry.add("ServiceTags", texts(fields.tags().orElse(instance.tags())));
-    entry.addProperty("ServiceAddress", main.host());
-    entry.add("ServiceTaggedAddresses", fields.addresses().orElseGet(this::endpoints));
-    entry.add("ServiceWeights", weights());
-    entry.add("ServiceMeta", metadata());
-    entry.addProperty("ServicePort", port());
-    entry.addProperty("ServiceEnableTagOverride", false);
-    addRevisions(entry);
-    return entry;
-  }
-
-  /** Returns the node object. */
-  JsonObject node() {
-    var node = new JsonObject();
-    node.addProperty("ID", UUID.nameUUIDFromBytes(main.host().getBytes(UTF_8)).toString());
-    node.addProperty("Node", main.host());
-    node.addProperty(ADDRESS, main.host());
-    node.addProperty("Datacenter", ConsulQuery.DATACENTER);
-    var addresses = new JsonObject();
-    addresses.addProperty("lan", main.host());
-    addresses.addProperty("wan", main.host());
-    node.add("TaggedAddresses", addresses);
-    var place = new JsonObject();
-    place.addProperty("region", instance.locality().region());
-    place.addProperty("zone", instance.locality().zone());
-    node.add("Meta", place);
-    addRevisions(node);
-    return node;
-  }
-
-  /**
-   * Returns the check of the node. It always passes, since a host without instances is not listed.
-   */
-  JsonObject nodeCheck() {
-    var check =
-        check("serfHealth", "Serf Health Status", PASSING, "the node has registered instances");
-    check.addProperty("ServiceID", "");
-    check.addProperty("ServiceName", "");
-    check.add("ServiceTags", new JsonArray());
+  /** Writes missing tags of a check as null, as Consul does in queries and transactions. */
+  static Map<String, Object> withNullForNoTags(Map<String, Object> check) {
+    check.replace("ServiceTags", List.of(), JsonNull.INSTANCE);
     return check;
   }
 
-  /**
-   * Returns the checks of the service: its own check, and the check of Consul's maintenance mode
-   * while the status is OUT_OF_SERVICE.
-   */
-  List<JsonObject> checks() {
-    String id = id();
-    var status = registered.effectiveStatus();
-    boolean isInMaintenance = status == Status.OUT_OF_SERVICE;
-    var own =
-        withServiceFields(
-            check(
-                "service:" + id,
-                "Service '%s' check".formatted(name()),
-                isInMaintenance || isPassing() ? PASSING : CRITICAL,
-                reason(status)));
-    return isInMaintenance
-        ? List.of(
-            own,
-            withServiceFields(
-                check(
-                    "_service_maintenance:" + id,
-                    "Service Maintenance Mode",
-                    CRITICAL,
-                    reason(status))))
-        : List.of(own);
+  /** Returns the worst status of the checks that count. */
+  CheckStatus status(Collection<String> ignoredIds) {
+    return CheckStatuses.worst(
+        Stream.concat(node.checks().stream(), service.getChecksList().stream())
+            .filter(check -> !ignoredIds.contains(check.getId()))
+            .toList());
   }
 
-  private JsonObject service() {
-    var service = new JsonObject();
-    service.addProperty("ID", id());
-    service.addProperty("Service", name());
-    service.add("Tags", texts(fields.tags().orElse(instance.tags())));
-    service.addProperty(ADDRESS, main.host());
-    service.add("TaggedAddresses", fields.addresses().orElseGet(this::endpoints));
-    service.add("Meta", metadata());
-    service.addProperty("Port", port());
-    service.add("Weights", weights());
-    service.addProperty("EnableTagOverride", false);
-    addRevisions(service);
-    return service;
+  /** Returns an element of {@code /v1/health/service}: node, service and checks. */
+  Map<String, Object> health() {
+    return health(UnaryOperator.identity());
   }
 
-  private String id() {
-    return fields.id().orElseGet(registered::id);
+  /** Returns the same with a change to each check. */
+  Map<String, Object> health(UnaryOperator<Map<String, Object>> change) {
+    var json = new LinkedHashMap<String, Object>();
+    json.put("Node", node.json());
+    json.put("Service", serviceJson());
+    json.put(
+        "Checks",
+        Stream.concat(node.checksJson().stream(), checksJson().stream()).map(change).toList());
+    return json;
   }
 
-  private int port() {
-    return fields.hasPort() ? main.port() : 0;
+  /** Returns an element of {@code /v1/catalog/service}: node and service in one flat object. */
+  Map<String, Object> catalog() {
+    Map<String, Object> json = node.json();
+    json.put("NodeMeta", json.remove("Meta"));
+    json.put("ServiceKind", "");
+    json.put("ServiceSocketPath", "");
+    json.put("ServicePort", service.getPort());
+    serviceJson()
+        .forEach((name, value) -> {
+          switch (name) {
+            case "Service" -> json.put("ServiceName", value);
+            case "CreateIndex", "ModifyIndex" -> json.put(name, value);
+            case "Meta" -> json.put("ServiceMeta", new TreeMap<>(service.getMetadataMap()));
+            case "PeerName" -> {}
+            default -> json.put("Service" + name, value);
+          }
+        });
+    return json;
   }
 
-  private String name() {
-    return instance.key().service().name();
-  }
-
-  private String reason(Status status) {
-    String shown = status.name();
-    return switch (registered.statusCause()) {
-      case REPORTED -> reasonOfReported(shown);
-      case OVERRIDE -> "an operator has set " + shown;
-      case DRAINING -> "the instance is draining";
-      case TERMINATING -> "the instance is terminating";
-      case SUSPECT ->
-          "the lease was not renewed; the instance is kept, since too many leases were not renewed"
-              + " within a short time";
-    };
-  }
-
-  /** Returns the reason that the agent has stored in the metadata, if there is one. */
-  private String reasonOfReported(String status) {
-    return fields
-        .maintenance()
-        .or(() -> Optional.ofNullable(instance.metadata().get("check")))
-        .orElse("the instance reports " + status);
-  }
-
-  private JsonObject check(String id, String name, String status, String output) {
-    var check = new JsonObject();
-    check.addProperty("Node", main.host());
-    check.addProperty("CheckID", id);
-    check.addProperty("Name", name);
-    check.addProperty("Status", status);
-    check.addProperty("Notes", "");
-    check.addProperty("Output", output);
-    check.addProperty("Type", registered.statusCause() == StatusCause.OVERRIDE ? "" : "ttl");
-    addRevisions(check);
-    return check;
-  }
-
-  private JsonObject withServiceFields(JsonObject check) {
-    check.addProperty("ServiceID", id());
-    check.addProperty("ServiceName", name());
-    check.add("ServiceTags", texts(fields.tags().orElse(instance.tags())));
-    return check;
-  }
-
-  private JsonObject weights() {
-    var weights = new JsonObject();
-    weights.addProperty("Passing", instance.weight());
-    weights.addProperty("Warning", Math.min(1, instance.weight()));
-    return weights;
-  }
-
-  private JsonObject endpoints() {
-    var addresses = new JsonObject();
-    for (Endpoint endpoint : instance.endpoints()) {
-      var address = new JsonObject();
-      address.addProperty(ADDRESS, endpoint.host());
-      address.addProperty("Port", endpoint.port());
-      addresses.add(endpoint.name(), address);
+  Map<String, Object> serviceJson() {
+    Map<String, Object> json = ConsulObjects.service(service);
+    if (service.getPort() == 0) {
+      json.remove("Port");
     }
-    return addresses;
+    if (service.getMetadataCount() == 0) {
+      json.put("Meta", JsonNull.INSTANCE);
+    }
+    json.put("Proxy", Map.of("Mode", "", "MeshGateway", Map.of(), "Expose", Map.of()));
+    json.put("Connect", Map.of());
+    json.put("PeerName", "");
+    json.put("CreateIndex", service.getCreateRevision());
+    json.put("ModifyIndex", service.getModRevision());
+    return json;
   }
 
-  /**
-   * Returns the metadata. Version, zone and TLS, for which Consul has no fields, are added under
-   * the keys that Consul's clients read.
-   */
-  private JsonObject metadata() {
-    Map<String, String> all = new TreeMap<>(instance.metadata());
-    all.keySet().removeIf(key -> RESERVED.stream().anyMatch(key::startsWith));
-    if (!instance.version().isEmpty()) {
-      all.putIfAbsent("version", instance.version());
-    }
-    if (!instance.locality().zone().isEmpty()) {
-      all.putIfAbsent("zone", instance.locality().zone());
-    }
-    if (main.tls()) {
-      all.putIfAbsent("secure", "true");
-    }
-    var metadata = new JsonObject();
-    all.forEach(metadata::addProperty);
-    return metadata;
-  }
-
-  private void addRevisions(JsonObject into) {
-    into.addProperty(CREATE_INDEX, registered.createRevision());
-    into.addProperty(MODIFY_INDEX, registered.modRevision());
-  }
-
-  private static JsonArray texts(List<String> texts) {
-    var array = new JsonArray(texts.size());
-    texts.forEach(array::add);
-    return array;
+  /** Returns the checks of the service. */
+  List<Map<String, Object>> checksJson() {
+    return node.checksJson(service.getChecksList(), service);
   }
 }

@@ -4,14 +4,19 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import dev.rollcall.server.gateway.http.HttpRefusal;
 import dev.rollcall.store.instance.Instance;
+import dev.rollcall.v1.TaggedAddress;
 import dev.rollcall.wire.ConsulMetadata;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fields of a Consul registration that have no counterpart in an instance. The agent stores them in
- * the metadata under {@link ConsulMetadata#KEY}, which is not shown to Consul's clients.
+ * Fields of a Consul registration that have no counterpart in an instance. Agents that cannot
+ * describe their instances in the catalog store them in the metadata under {@link
+ * ConsulMetadata#KEY}, which is not shown to Consul's clients.
  *
  * @param hasPort false when the service was registered without a port
  */
@@ -19,9 +24,9 @@ record ConsulFields(
     Optional<String> id,
     Optional<List<String>> tags,
     boolean hasPort,
-    Optional<JsonElement> addresses,
+    Optional<Map<String, TaggedAddress>> addresses,
     Optional<String> maintenance) {
-  private static final ConsulFields NONE =
+  static final ConsulFields NONE =
       new ConsulFields(
           Optional.empty(), Optional.empty(), true, Optional.empty(), Optional.empty());
 
@@ -41,9 +46,10 @@ record ConsulFields(
               .map(tags -> tags.getAsJsonArray().asList().stream())
               .map(tags -> tags.map(JsonElement::getAsString).toList()),
           !json.has(ConsulMetadata.PORT),
-          field(json, ConsulMetadata.ADDRESSES),
+          field(json, ConsulMetadata.ADDRESSES).map(ConsulFields::addresses),
           field(json, ConsulMetadata.MAINTENANCE).map(JsonElement::getAsString));
     } catch (JsonParseException
+        | HttpRefusal
         | IllegalStateException
         | UnsupportedOperationException
         | StackOverflowError e) {
@@ -55,8 +61,20 @@ record ConsulFields(
     return Optional.ofNullable(json.get(name));
   }
 
-  /** Returns the tags of an instance for Consul's clients. */
-  static List<String> tags(Instance instance) {
-    return of(instance).tags().orElse(instance.tags());
+  /** Reads the value of {@code TaggedAddresses}. */
+  static Map<String, TaggedAddress> addresses(JsonElement json) {
+    var addresses = new HashMap<String, TaggedAddress>();
+    json.getAsJsonObject()
+        .asMap()
+        .forEach((tag, value) -> {
+          var address = new KvJson(value, "a tagged address");
+          addresses.put(
+              tag,
+              TaggedAddress.newBuilder()
+                  .setAddress(address.text("Address"))
+                  .setPort(address.shortNumber("Port"))
+                  .build());
+        });
+    return addresses;
   }
 }

@@ -1,60 +1,46 @@
 package dev.rollcall.server.gateway.consul;
 
-import dev.rollcall.store.filter.Filter;
-import dev.rollcall.store.instance.InvalidRequest;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.rollcall.store.filter.JsonFilter;
+import dev.rollcall.wire.consul.ConsulObjects;
+import java.util.Map;
 
-/**
- * Parses the expressions of the parameter {@code filter}. The registry's filters have the syntax of
- * Consul's, so only the field names are translated.
- */
-final class ConsulFilter {
-  /** A quoted string, which is left unchanged, or a field name. */
-  private static final Pattern PART =
-      Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|`[^`]*`|[A-Za-z][A-Za-z0-9_]*(?:\\.[A-Za-z]+)?");
+/** The fields that the parameter {@code filter} may use, for each kind of response. */
+enum ConsulFilter {
+  HEALTH(ConsulEntry.SAMPLE.health()),
+  CATALOG(ConsulEntry.SAMPLE.catalog()),
+  CHECK(ConsulObjects.checkShape()),
+  NODE(ConsulNode.SAMPLE.json()),
+  SERVICE(ConsulEntry.SAMPLE.serviceJson()),
+  MEMBER(Map.of("Name", "", "Addr", "", "Port", 0, "Status", 0, "Tags", Map.of("*", "")));
 
-  /**
-   * Field names in Consul's health, catalog and agent responses, each followed by the registry's
-   * name.
-   */
-  private static final List<List<String>> NAMES =
-      List.of(
-          List.of("Service.Meta", "ServiceMeta", "Meta", "meta"),
-          List.of("Service.Tags", "ServiceTags", "Tags", "tags"),
-          List.of("Service.ID", "ServiceID", "ID", "id"));
+  /** Names that work in every list of instances, even if its response has no such field. */
+  private static final Map<String, String> ALIASES =
+      Map.of(
+          "Service.Meta", "meta",
+          "ServiceMeta", "meta",
+          "Meta", "meta",
+          "Service.Tags", "tags",
+          "ServiceTags", "tags",
+          "Tags", "tags",
+          "Service.ID", "id",
+          "ServiceID", "id",
+          "ID", "id");
 
-  /** Other fields of Consul. They are refused, since a filter on them would never match. */
-  private static final Pattern UNKNOWN = Pattern.compile("(Service|Node|Checks)(\\..*)?|Service.+");
+  @SuppressWarnings("ImmutableEnumChecker") // Filters only read it.
+  private final Map<String, ?> shape;
 
-  private ConsulFilter() {}
+  ConsulFilter(Map<String, ?> shape) {
+    this.shape = shape;
+  }
 
   /**
    * Reads an expression.
    *
-   * @throws InvalidRequest if it is malformed or tests an unsupported field
+   * @throws dev.rollcall.store.instance.InvalidRequest if it is malformed or tests an unknown field
    */
-  static Filter parse(String expression) {
-    return Filter.parse(PART.matcher(expression).replaceAll(ConsulFilter::translate));
-  }
-
-  private static String translate(MatchResult part) {
-    String text = part.group();
-    for (List<String> names : NAMES) {
-      for (String name : names.subList(0, names.size() - 1)) {
-        if (text.equals(name) || text.startsWith(name + ".")) {
-          return Matcher.quoteReplacement(names.getLast() + text.substring(name.length()));
-        }
-      }
-    }
-    if (UNKNOWN.matcher(text).matches()) {
-      throw new InvalidRequest(
-          InvalidRequest.Rule.INVALID_FILTER,
-          "filters on '%s' are not supported: use Service.Meta, Service.Tags or Service.ID"
-              .formatted(text));
-    }
-    return Matcher.quoteReplacement(text);
+  JsonFilter parse(String expression) {
+    return this == NODE || this == MEMBER
+        ? JsonFilter.parse(expression, shape)
+        : JsonFilter.parse(expression, shape, ALIASES);
   }
 }

@@ -4,8 +4,11 @@ import dev.rollcall.server.gateway.http.HttpAnswer;
 import dev.rollcall.server.gateway.http.HttpCall;
 import dev.rollcall.server.gateway.http.HttpRefusal;
 import dev.rollcall.settings.Durations;
-import dev.rollcall.store.filter.Filter;
+import dev.rollcall.store.instance.Locality;
 import dev.rollcall.store.instance.ServiceKey;
+import dev.rollcall.v1.CheckStatus;
+import dev.rollcall.wire.consul.ConsulFlags;
+import dev.rollcall.wire.consul.ConsulNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +20,11 @@ import java.util.Optional;
  * @param namespace the parameter {@code ns}, or the default namespace; case-folded
  * @param index a blocking query waits for a change after this index; 0 to respond immediately
  * @param waitMax how long a blocking query waits at most
- * @param passing whether to return only instances with status UP
+ * @param passing whether to return only instances whose checks all pass
  * @param tags the tags that an instance must have, all of them
- * @param nodeMeta pairs such as {@code zone:z1}, which must all match the region or zone of the
- *     instance
- * @param near the host from which distances are measured for sorting, or {@code _agent} for the
- *     caller's host
+ * @param nodeMeta pairs such as {@code zone:z1}, which the node must all have
+ * @param near the name or address of the host from which distances are measured for sorting
+ * @param filter an expression over the fields of the response; empty for none
  * @param freshness the consistency that the response must have
  */
 record ConsulQuery(
@@ -33,11 +35,8 @@ record ConsulQuery(
     List<String> tags,
     List<String> nodeMeta,
     Optional<String> near,
-    Filter filter,
+    String filter,
     Freshness freshness) {
-  /** The name of the only data center. */
-  static final String DATACENTER = "dc1";
-
   private static final Duration WAIT_DEFAULT = Duration.ofMinutes(5);
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
@@ -55,23 +54,58 @@ record ConsulQuery(
    * Reads the parameters.
    *
    * @throws HttpRefusal for values that Consul refuses, too
-   * @throws dev.rollcall.store.instance.InvalidRequest for a malformed name or filter
+   * @throws dev.rollcall.store.instance.InvalidRequest for a malformed namespace
    */
   static ConsulQuery of(HttpCall call) {
-    String datacenter = call.query("dc").orElse("");
-    if (!datacenter.isEmpty() && !datacenter.equals(DATACENTER)) {
-      throw refusal(500, "No path to datacenter: there is one, " + DATACENTER);
-    }
+    requireDatacenter(call.query("dc").orElse(""));
     return new ConsulQuery(
         ServiceKey.foldedNamespace(call.query("ns").orElse("")),
         index(call),
         wait(call),
-        isSet(call, "passing"),
-        call.queries("tag").stream().filter(tag -> !tag.isEmpty()).toList(),
+        passing(call),
+        call.queries("tag"),
         call.queries("node-meta"),
-        call.query("near").filter(name -> !name.isEmpty()),
-        call.query("filter").map(ConsulFilter::parse).orElseGet(() -> Filter.parse("")),
+        near(call, call.query("near").orElse("")),
+        call.query("filter").orElse(""),
         freshness(call));
+  }
+
+  /** Refuses another data center than the only one; an empty name stands for it. */
+  static void requireDatacenter(String name) {
+    if (!name.isEmpty() && !name.equals(ConsulNames.DATACENTER)) {
+      throw refusal(500, "No path to datacenter: there is one, " + ConsulNames.DATACENTER);
+    }
+  }
+
+  /** Returns the host that a value of {@code near} stands for. */
+  static Optional<String> near(HttpCall call, String value) {
+    return value.equals("_agent") || value.equals("_ip")
+        ? call.header(ConsulNames.HOST_HEADER)
+            .or(() -> Optional.of(call.registryCall(ConsulRoutes.PROTOCOL).caller().host()))
+        : Optional.of(value).filter(name -> !name.isEmpty());
+  }
+
+  /** Returns whether a list of services depends on more than their names and tags. */
+  boolean selectsNodesOrFields() {
+    return !nodeMeta.isEmpty() || !filter.isBlank();
+  }
+
+  /** Returns whether an entry has the tags, the node and the status; ignores the case of tags. */
+  boolean selects(ConsulEntry entry) {
+    List<String> own = entry.service().getTagsList();
+    return tags.stream().allMatch(tag -> own.stream().anyMatch(tag::equalsIgnoreCase))
+        && isOnSelectedNode(entry)
+        && (!passing || entry.status(List.of()) == CheckStatus.CHECK_STATUS_PASSING);
+  }
+
+  /** Returns whether the node has the metadata. The instance's own location counts too. */
+  boolean isOnSelectedNode(ConsulEntry entry) {
+    Locality place = Nearness.locality(entry);
+    return nodeMeta.stream()
+        .allMatch(pair ->
+            pair.equals("region:" + place.region())
+                || pair.equals("zone:" + place.zone())
+                || entry.node().hasMetadata(List.of(pair)));
   }
 
   /** Returns an error response in Consul's form: one line of text. */
@@ -87,6 +121,16 @@ record ConsulQuery(
     return call.query(name)
         .filter(value -> !value.equals("false") && !value.equals("0"))
         .isPresent();
+  }
+
+  private static boolean passing(HttpCall call) {
+    return call.query("passing")
+        .map(value ->
+            value.isEmpty()
+                || ConsulFlags.parse(value)
+                    .orElseThrow(
+                        () -> refusal(400, "Invalid value for ?passing: use true or false")))
+        .orElse(false);
   }
 
   private static Freshness freshness(HttpCall call) {

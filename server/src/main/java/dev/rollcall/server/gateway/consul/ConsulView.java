@@ -1,167 +1,240 @@
 package dev.rollcall.server.gateway.consul;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.stream.JsonWriter;
+import dev.rollcall.server.config.HostPort;
+import dev.rollcall.server.gateway.spi.NodeParts;
+import dev.rollcall.server.hosts.SilentHosts;
+import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.request.ReadView;
-import dev.rollcall.store.filter.FilterWork;
+import dev.rollcall.store.StoreStatus;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.instance.Locality;
-import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.ServiceKey;
-import dev.rollcall.store.instance.ServiceSnapshot;
 import dev.rollcall.store.instance.ServiceSummary;
-import dev.rollcall.store.instance.Status;
-import java.io.IOException;
-import java.util.Comparator;
+import dev.rollcall.v1.ConsulService;
+import dev.rollcall.wire.consul.ConsulInstance;
+import dev.rollcall.wire.consul.ConsulNames;
+import dev.rollcall.wire.consul.ConsulObjects;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The state that a caller may read, in Consul's JSON. Thread-safe. */
+/**
+ * The nodes and entries of a namespace that a caller may read, for one request. Each part is read
+ * once, so a stream has the same elements when it is requested again. Used by one thread at a time.
+ */
 final class ConsulView {
+  /** The service whose instances are the nodes of the registry. */
+  static final String REGISTRY = "consul";
+
   private static final int PAGE_SERVICES = 1_000;
 
   private final ReadView view;
-  private final ConsulQuery query;
-  private final String callerHost;
+  private final String namespace;
+  private final Cluster cluster;
+  private final Catalog catalog;
+  private @Nullable List<ServiceState> services;
 
   /**
-   * Creates the view for a query.
+   * The facts about the cluster that responses depend on.
    *
-   * @param callerHost the host that {@code near=_agent} stands for
+   * @param servers the hosts of the registry's nodes, each with the port of its peers
+   * @param httpPort the HTTP port of this node, which stands for that of all
+   * @param showsSilent whether silent hosts and their instances are shown
    */
-  ConsulView(ReadView view, ConsulQuery query, String callerHost) {
+  record Cluster(List<HostPort> servers, int httpPort, boolean showsSilent) {
+    static Cluster of(NodeParts parts) {
+      StoreStatus status = parts.handler().view(Caller.NODE).status();
+      return new Cluster(
+          parts.members().get().addresses().stream().map(HostPort::parse).toList(),
+          parts.config().http().port(),
+          !SilentHosts.retention(parts.config().silentHostRetention(), status).isZero());
+    }
+  }
+
+  ConsulView(ReadView view, String namespace, Cluster cluster) {
     this.view = view;
-    this.query = query;
-    this.callerHost = callerHost;
+    this.namespace = namespace;
+    this.cluster = cluster;
+    catalog = view.catalog();
   }
 
   /**
-   * Returns the index of a service, or of all services: the revision of the last change plus one,
-   * since clients treat 0 as no index. An index must never decrease. So if the change log has no
-   * change of the service, the start of the change log counts as its last change.
+   * Returns the index of a service, or of a whole namespace: the revision of the last change plus
+   * one, since clients treat 0 as no index. An index must never decrease. So if the change log has
+   * no change of the service, the start of the change log counts as its last change. A change
+   * counts only when all its parts are published.
    */
-  static long index(ReadView view, Optional<ServiceKey> service) {
-    long compacted = view.status().compactRevision() - 1;
-    return 1
-        + service
+  static long index(ReadView view, String namespace, Optional<ServiceKey> service) {
+    StoreStatus status = view.status();
+    long compacted = status.compactRevision() - 1;
+    long ofInstances =
+        service
             .map(key -> view.service(key).revision())
             .map(revision -> revision > 0 ? revision : compacted)
             .orElseGet(() -> Math.max(compacted, view.servicesRevision()));
+    Catalog catalog = view.catalog();
+    long ofHosts = service.map(catalog::changedAt).orElseGet(() -> catalog.changedAt(namespace));
+    return 1 + Math.min(status.revision(), Math.max(ofInstances, ofHosts));
   }
 
-  /** Returns the instances that match the parameters, in the requested order. */
-  List<RegisteredInstance> instances(ServiceSnapshot service, FilterWork work) {
-    var found =
-        service.instances().stream()
-            .filter(registered -> query.filter().matches(registered, work))
-            .filter(registered -> hasTags(registered, query.tags()))
-            .filter(registered -> hasNodeMeta(registered, query.nodeMeta()));
-    var sorted = query.near().map(host -> found.sorted(nearest(service, host))).orElse(found);
-    return sorted
-        .filter(registered -> !query.passing() || registered.effectiveStatus() == Status.UP)
-        .toList();
+  /** Returns the entries of a service. */
+  Supplier<Stream<ConsulEntry>> entries(ServiceKey key) {
+    ServiceState state = ServiceState.read(view, key, cluster.showsSilent());
+    return key.foldedName().equals(REGISTRY)
+        ? () -> Stream.concat(servers(), state.entries())
+        : state::entries;
   }
 
-  /** Writes the tags of each service by its name. Clients select services by their tags. */
-  void services(ServiceTags tags, JsonWriter out) throws IOException {
-    out.beginObject();
-    out.name("consul").beginArray().endArray();
-    int count = 0;
-    for (ServiceKey key : (Iterable<ServiceKey>) serviceKeys()::iterator) {
-      out.name(key.name()).beginArray();
-      for (String tag : tags.of(view.service(key))) {
-        out.value(tag);
+  /** Returns the entries of all services. */
+  Stream<ConsulEntry> entries() {
+    return Stream.concat(servers(), services().stream().flatMap(ServiceState::entries));
+  }
+
+  /** Returns the services that have entries, in order of name. */
+  List<ServiceState> services() {
+    if (services == null) {
+      var keys = new TreeSet<ServiceKey>();
+      Stream.iterate(
+              page(Optional.empty()),
+              page -> !page.isEmpty(),
+              page -> page(Optional.of(page.getLast().service().foldedName())))
+          .flatMap(List::stream)
+          .filter(summary -> summary.instances() > 0)
+          .forEach(summary -> keys.add(summary.service()));
+      if (cluster.showsSilent()) {
+        view.catalog().servicesWithLost(namespace).filter(view::shows).forEach(keys::add);
       }
-      out.endArray();
-      count++;
+      services =
+          keys.stream().map(key -> ServiceState.read(view, key, cluster.showsSilent())).toList();
     }
-    out.endObject();
-    tags.trim(count);
+    return services;
   }
 
-  /** Returns the checks with this status, of all instances and of their hosts. */
-  Stream<JsonElement> checks(String state) {
-    Predicate<JsonObject> isWanted =
-        check -> state.equals("any") || check.get("Status").getAsString().equals(state);
-    var hosts = new HashSet<String>();
-    return all()
-        .flatMap(entry ->
-            hosts.add(entry.host())
-                ? Stream.concat(Stream.of(entry.nodeCheck()), entry.checks().stream())
-                : entry.checks().stream())
-        .filter(isWanted)
-        .map(JsonElement.class::cast);
+  /** Returns the recorded hosts, in order of name. */
+  Stream<ConsulNode> hosts() {
+    return catalog.hosts(namespace, "").map(ConsulNode::new).filter(this::isShown);
   }
 
-  /** Returns the hosts that have instances. */
-  Stream<JsonElement> nodes() {
-    var hosts = new HashSet<String>();
-    return all().filter(entry -> hosts.add(entry.host())).map(ConsulEntry::node);
+  /** Returns the recorded hosts, then the addresses of other instances. */
+  Stream<ConsulNode> nodes() {
+    var seen = new HashSet<String>();
+    Stream<ConsulNode> addresses =
+        services().stream()
+            .flatMap(state ->
+                state.snapshot().instances().stream()
+                    .filter(it -> state.catalog().hostOf(it).isEmpty()))
+            .map(it -> ConsulNode.of(it.instance()));
+    return Stream.concat(
+        hosts(),
+        Stream.concat(addresses, servers().map(ConsulEntry::node))
+            .filter(node -> !node.isRecorded() && seen.add(node.name()))
+            .filter(node -> catalog.host(namespace, node.name()).isEmpty()));
   }
 
-  private Stream<ConsulEntry> all() {
-    return serviceKeys()
-        .flatMap(key -> view.service(key).instances().stream())
-        .filter(registered -> hasNodeMeta(registered, query.nodeMeta()))
-        .map(ConsulEntry::new);
+  /** Returns the location of a recorded host. */
+  Locality locality(String name) {
+    return catalog
+        .host(namespace, name)
+        .map(host -> ConsulInstance.locality(host, ConsulService.getDefaultInstance()))
+        .map(place -> new Locality(place.getRegion(), place.getZone(), ""))
+        .orElse(Locality.UNKNOWN);
   }
 
-  private Stream<ServiceKey> serviceKeys() {
-    return Stream.iterate(
-            page(Optional.empty()),
-            page -> !page.isEmpty(),
-            page -> page(Optional.of(page.getLast().service().foldedName())))
-        .flatMap(List::stream)
-        .filter(summary -> summary.instances() > 0)
-        .map(ServiceSummary::service);
-  }
+  /** A node with its entries. */
+  record NodeEntries(ConsulNode node, List<ConsulEntry> entries) {}
 
-  private List<ServiceSummary> page(Optional<String> after) {
-    return view.services(query.namespace(), "", after, PAGE_SERVICES);
-  }
-
-  /** Returns whether an instance has all of these tags; like Consul, ignores case. */
-  private static boolean hasTags(RegisteredInstance registered, List<String> wanted) {
-    List<String> tags = wanted.isEmpty() ? List.of() : ConsulFields.tags(registered.instance());
-    return wanted.stream().allMatch(tag -> tags.stream().anyMatch(tag::equalsIgnoreCase));
-  }
-
-  private static boolean hasNodeMeta(RegisteredInstance registered, List<String> wanted) {
-    var locality = registered.instance().locality();
-    return wanted.stream()
-        .allMatch(pair ->
-            pair.equals("region:" + locality.region()) || pair.equals("zone:" + locality.zone()));
+  /** Returns the node of a name. */
+  Optional<NodeEntries> node(String name) {
+    Optional<ConsulNode> recorded =
+        catalog.host(namespace, name).map(ConsulNode::new).filter(this::isShown);
+    ConsulNode node = recorded.orElseGet(() -> ConsulNode.at(name));
+    var entries = new ArrayList<ConsulEntry>();
+    List<Long> leaseIds = recorded.map(it -> catalog.leaseIds(it.host())).orElse(List.of());
+    services().stream().flatMap(state -> state.entriesOn(node, leaseIds)).forEach(entries::add);
+    if (recorded.isPresent() && cluster.showsSilent()) {
+      catalog
+          .lost(node.host())
+          .filter(lost -> view.shows(lost.instance().key().service()))
+          .filter(lost -> view.instance(lost.instance().key()).isEmpty())
+          .forEach(lost -> entries.add(ConsulEntry.ofLost(catalog, node.host(), lost)));
+    }
+    if (cluster.servers().stream().anyMatch(server -> node.isAt(server.host()))) {
+      servers().filter(it -> it.node().name().equals(node.name())).forEach(entries::add);
+    }
+    return recorded
+        .or(() -> entries.stream().findFirst().map(ConsulEntry::node))
+        .map(found -> new NodeEntries(found, entries));
   }
 
   /**
-   * Sorts instances by distance: first those on the host, then those in its zone, then those in its
-   * region.
+   * Returns the nodes of the registry as entries of {@link #REGISTRY}. A node is on the host that
+   * has its address.
    */
-  private Comparator<RegisteredInstance> nearest(ServiceSnapshot service, String name) {
-    String host = name.equals("_agent") ? callerHost : name.toLowerCase(Locale.ROOT);
-    Locality place =
-        service.instances().stream()
-            .filter(registered -> isOn(registered, host))
-            .map(registered -> registered.instance().locality())
-            .findFirst()
-            .orElse(Locality.UNKNOWN);
-    return Comparator.comparingInt(registered -> {
-      var other = registered.instance().locality();
-      if (isOn(registered, host)) {
-        return 0;
-      }
-      boolean isInRegion = !place.region().isEmpty() && place.region().equals(other.region());
-      boolean isInZone = !place.zone().isEmpty() && place.zone().equals(other.zone());
-      return isInZone ? 1 : isInRegion ? 2 : 3;
-    });
+  Stream<ConsulEntry> servers() {
+    var service =
+        ConsulService.newBuilder()
+            .setId(REGISTRY)
+            .setName(REGISTRY)
+            .setPort(cluster.httpPort())
+            .setPassingWeight(1)
+            .setWarningWeight(1)
+            .setCreateRevision(1)
+            .setModRevision(1)
+            .build();
+    return cluster.servers().stream()
+        .map(HostPort::host)
+        .distinct()
+        .map(address ->
+            catalog
+                .hostAt(namespace, address)
+                .map(ConsulNode::new)
+                .orElseGet(() -> ConsulNode.at(address)))
+        .map(node -> new ConsulEntry(node, service, Optional.empty(), false));
   }
 
-  private static boolean isOn(RegisteredInstance registered, String host) {
-    return registered.instance().endpoints().stream()
-        .anyMatch(endpoint -> endpoint.host().equalsIgnoreCase(host));
+  /** Returns the hosts with agents and the nodes of the registry, as members. */
+  Stream<Map<String, Object>> members(boolean isWan) {
+    List<ConsulNode> servers = servers().map(ConsulEntry::node).toList();
+    Stream<Map<String, Object>> ofServers = servers.stream().map(node -> member(node, isWan, true));
+    return isWan
+        ? ofServers
+        : Stream.concat(
+            ofServers,
+            hosts()
+                .filter(node -> !node.host().getExternal() && !servers.contains(node))
+                .map(node -> member(node, false, false)));
+  }
+
+  private Map<String, Object> member(ConsulNode node, boolean isWan, boolean isServer) {
+    int port =
+        cluster.servers().stream()
+            .filter(server -> isServer && node.isAt(server.host()))
+            .map(HostPort::port)
+            .findFirst()
+            .orElse(0);
+    int status =
+        node.isSilent()
+            ? ConsulObjects.FAILED
+            : node.host().getLeaving() ? ConsulObjects.LEAVING : ConsulObjects.ALIVE;
+    String name = isWan ? node.name() + "." + ConsulNames.DATACENTER : node.name();
+    var json = ConsulObjects.member(name, node.host().getAddress(), port, isServer, status);
+    if (isWan && json.get("Tags") instanceof Map<?, ?> tags) {
+      tags.remove("wan_join_port");
+    }
+    return json;
+  }
+
+  private boolean isShown(ConsulNode node) {
+    return cluster.showsSilent() || !node.isSilent();
+  }
+
+  private List<ServiceSummary> page(Optional<String> after) {
+    return view.services(namespace, "", after, PAGE_SERVICES);
   }
 }

@@ -1,5 +1,6 @@
 package dev.rollcall.server.gateway.eureka;
 
+import dev.rollcall.server.gateway.http.FastGzip;
 import dev.rollcall.server.gateway.http.HttpAnswer;
 import dev.rollcall.server.gateway.http.ResponseMemory;
 import java.io.ByteArrayInputStream;

@@ -3,6 +3,7 @@ package dev.rollcall.server.gateway.eureka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rollcall.server.gateway.http.FairOutput;
+import dev.rollcall.server.gateway.http.FastGzip;
 import dev.rollcall.server.gateway.http.ResponseMemory;
 import dev.rollcall.server.request.Refused;
 import dev.rollcall.v1.ErrorReason;

@@ -53,6 +53,7 @@ public final class HttpErrors {
           INVALID_CHANGE,
           REVISION_MISMATCH,
           LEASE_FULL,
+          HOST_IN_USE,
           FEATURE_LEVEL_TOO_LOW,
           FEATURE_LEVEL_UNSUPPORTED ->
           409;

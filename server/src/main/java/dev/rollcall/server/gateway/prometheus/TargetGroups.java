@@ -1,6 +1,7 @@
 package dev.rollcall.server.gateway.prometheus;
 
 import com.google.gson.stream.JsonWriter;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.instance.Endpoint;
 import dev.rollcall.store.instance.Instance;
 import dev.rollcall.store.instance.RegisteredInstance;
@@ -21,8 +22,10 @@ final class TargetGroups {
 
   private final JsonWriter json;
   private final TargetSelection selection;
+  private final Catalog catalog;
 
-  TargetGroups(Writer writer, TargetSelection selection) throws IOException {
+  TargetGroups(Writer writer, TargetSelection selection, Catalog catalog) throws IOException {
+    this.catalog = catalog;
     this.selection = selection;
     json = new JsonWriter(writer);
     json.beginArray();
@@ -74,8 +77,8 @@ final class TargetGroups {
     // Several keys may map to the same label name. The key that equals the label name takes
     // precedence.
     var metadata = new TreeMap<String, String>();
-    instance
-        .metadata()
+    catalog
+        .givenMetadata(registered)
         .forEach((key, value) -> {
           String name = NO_LABEL.matcher(key).replaceAll("_");
           if (name.equals(key)) {

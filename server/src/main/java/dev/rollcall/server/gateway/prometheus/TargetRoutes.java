@@ -11,6 +11,7 @@ import dev.rollcall.server.gateway.http.HttpRoutes;
 import dev.rollcall.server.gateway.spi.NodeParts;
 import dev.rollcall.server.request.ReadView;
 import dev.rollcall.server.request.RequestHandler;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.filter.FilterWork;
 import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.ServiceKey;
@@ -92,6 +93,7 @@ public final class TargetRoutes implements HttpRoutes {
                 write(
                     chosen.map(List::stream).orElseGet(() -> all(view, selection)),
                     selection,
+                    view.catalog(),
                     out)));
   }
 
@@ -104,10 +106,13 @@ public final class TargetRoutes implements HttpRoutes {
 
   /** Streams the response, since the targets of a whole registry may be too many for the heap. */
   private static void write(
-      Stream<RegisteredInstance> instances, TargetSelection selection, OutputStream out)
+      Stream<RegisteredInstance> instances,
+      TargetSelection selection,
+      Catalog catalog,
+      OutputStream out)
       throws IOException {
     var writer = new BufferedWriter(new OutputStreamWriter(out, UTF_8), BUFFER_CHARACTERS);
-    var groups = new TargetGroups(writer, selection);
+    var groups = new TargetGroups(writer, selection, catalog);
     try {
       instances.forEachOrdered(groups::add);
     } catch (UncheckedIOException e) {

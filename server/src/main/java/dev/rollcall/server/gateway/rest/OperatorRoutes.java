@@ -12,6 +12,7 @@ import dev.rollcall.server.gateway.http.HttpAnswer;
 import dev.rollcall.server.gateway.http.HttpCall;
 import dev.rollcall.server.gateway.spi.NodeMessages;
 import dev.rollcall.server.gateway.spi.NodeParts;
+import dev.rollcall.server.hosts.HostsService;
 import dev.rollcall.server.operations.OperationsService;
 import dev.rollcall.server.registration.RegistrationService;
 import dev.rollcall.v1.AccessGrpc;
@@ -23,6 +24,8 @@ import dev.rollcall.v1.ExplainRequest;
 import dev.rollcall.v1.GetServiceSpecRequest;
 import dev.rollcall.v1.Grant;
 import dev.rollcall.v1.GuardStatusRequest;
+import dev.rollcall.v1.HostsGrpc;
+import dev.rollcall.v1.ListHostsRequest;
 import dev.rollcall.v1.ListOverridesRequest;
 import dev.rollcall.v1.Locality;
 import dev.rollcall.v1.LogInRequest;
@@ -31,6 +34,7 @@ import dev.rollcall.v1.OperationsGrpc;
 import dev.rollcall.v1.PutServiceSpecRequest;
 import dev.rollcall.v1.RegistrationGrpc;
 import dev.rollcall.v1.ReleaseGuardRequest;
+import dev.rollcall.v1.RemoveHostRequest;
 import dev.rollcall.v1.ServiceSpec;
 import dev.rollcall.v1.SetLifecycleRequest;
 import dev.rollcall.v1.SetOverrideRequest;
@@ -38,7 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The routes for operators: explanations, drains, overrides, specs, the guard, log-ins. */
+/** The routes for operators: explanations, drains, overrides, specs, the guard, hosts, log-ins. */
 final class OperatorRoutes {
   private static final String OVERRIDE = RestRoutes.INSTANCE + "/override";
   private static final String SPEC = "/v1/services/{service}/spec";
@@ -54,6 +58,7 @@ final class OperatorRoutes {
   private final RegistrationService registration;
   private final DiscoveryService discovery;
   private final OperationsService operations;
+  private final HostsService hosts;
   private final NodeMessages node;
 
   OperatorRoutes(NodeParts parts, JsonMethods methods) {
@@ -61,6 +66,7 @@ final class OperatorRoutes {
     registration = parts.own().registration();
     discovery = parts.own().discovery();
     operations = parts.own().operations();
+    hosts = parts.own().hosts();
     node = parts.node();
   }
 
@@ -90,6 +96,12 @@ final class OperatorRoutes {
         Route.of("DELETE", SPEC, Set.of("namespace", "expected_revision"), this::deleteSpec),
         Route.of("GET", "/v1/guard", with(RestRoutes.CONSISTENCY, "namespace"), this::guard),
         Route.of("POST", "/v1/guard/release", Set.of(), this::releaseGuard),
+        Route.of("GET", "/v1/hosts", Set.of("namespace", "silent_only", "after"), this::listHosts),
+        Route.of(
+            "DELETE",
+            "/v1/hosts/{host}",
+            Set.of("namespace", "silent_since_millis"),
+            this::removeHost),
         Route.of("GET", "/v1/access/check", with(WANTED, "role"), this::checkAccess),
         Route.of("POST", "/" + String.join("/", LOG_IN), Set.of(), this::logIn),
         Route.of("POST", "/" + String.join("/", LOG_OUT), Set.of(), this::logOut));
@@ -191,6 +203,19 @@ final class OperatorRoutes {
     ProtoJson.merge(call, request);
     return methods.answer(
         call, OperationsGrpc.getReleaseGuardMethod(), operations::releaseGuard, request.build());
+  }
+
+  private HttpAnswer listHosts(HttpCall call, Map<String, String> path) {
+    var request = ListHostsRequest.newBuilder();
+    setAll(request, call, "namespace", "silent_only", "after");
+    return methods.answer(call, HostsGrpc.getListHostsMethod(), hosts::listHosts, request.build());
+  }
+
+  private HttpAnswer removeHost(HttpCall call, Map<String, String> path) {
+    var request = RemoveHostRequest.newBuilder().setName(variable(path, "host"));
+    setAll(request, call, "namespace", "silent_since_millis");
+    return methods.answer(
+        call, HostsGrpc.getRemoveHostMethod(), hosts::removeHost, request.build());
   }
 
   private HttpAnswer checkAccess(HttpCall call, Map<String, String> path) {

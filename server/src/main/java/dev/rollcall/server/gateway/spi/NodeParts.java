@@ -7,6 +7,7 @@ import dev.rollcall.server.config.ServerConfig;
 import dev.rollcall.server.discovery.DiscoveryService;
 import dev.rollcall.server.discovery.FilteredResponses;
 import dev.rollcall.server.gateway.http.ResponseMemory;
+import dev.rollcall.server.hosts.HostsService;
 import dev.rollcall.server.metrics.CallMetrics;
 import dev.rollcall.server.metrics.NodeMetrics;
 import dev.rollcall.server.operations.OperationsService;
@@ -57,6 +58,7 @@ public record NodeParts(
       RegistrationService registration,
       DiscoveryService discovery,
       OperationsService operations,
+      HostsService hosts,
       CallMetrics calls) {}
 
   /**

@@ -81,7 +81,7 @@ class ConsulTest {
         "orders",
         "o-1",
         """
-        , "tags": ["blue"], "metadata": {"team": "pay"}, "version": "2.3", "weight": 50,
+        , "tags": ["blue"], "metadata": {"team": "pay"}, "version": "2.3", "weight": 350,
           "locality": {"zone": "z1"}
         """);
 
@@ -97,7 +97,7 @@ class ConsulTest {
     assertThat(service.get("Meta"))
         .isEqualTo(
             JsonParser.parseString("{\"team\": \"pay\", \"version\": \"2.3\", \"zone\": \"z1\"}"));
-    assertThat(service.getAsJsonObject("Weights").get("Passing").getAsInt()).isEqualTo(50);
+    assertThat(service.getAsJsonObject("Weights").get("Passing").getAsInt()).isEqualTo(3);
     assertThat(values(entry.getAsJsonArray("Checks"), "CheckID"))
         .containsExactly("serfHealth", "service:o-1");
     assertThat(values(entry.getAsJsonArray("Checks"), "Status")).containsOnly("passing");
@@ -112,12 +112,12 @@ class ConsulTest {
     JsonArray checks = list("/v1/health/checks/orders");
 
     assertThat(values(checks, "CheckID"))
-        .containsExactly("service:down", "service:out", "_service_maintenance:out", "service:up");
+        .containsExactly("service:down", "_service_maintenance:out", "service:out", "service:up");
     assertThat(values(checks, "Status"))
-        .containsExactly("critical", "passing", "critical", "passing");
+        .containsExactly("critical", "critical", "passing", "passing");
     assertThat(values(list("/v1/health/state/critical"), "ServiceID"))
         .containsExactly("down", "out");
-    assertThat(values(list("/v1/health/state/any"), "CheckID")).contains("serfHealth").hasSize(5);
+    assertThat(values(list("/v1/health/state/any"), "CheckID")).contains("serfHealth").hasSize(6);
     for (String passing : List.of("passing", "passing=1", "passing=true")) {
       assertThat(values(list("/v1/health/service/orders?" + passing), "Service", "ID"))
           .containsExactly("up");
@@ -141,10 +141,8 @@ class ConsulTest {
         .containsExactly("b");
     assertThat(values(list(orders + "?node-meta=zone:z2"), "Service", "ID")).containsExactly("b");
     assertThat(list(orders + "?ns=other")).isEmpty();
-    assertThat(node.get(orders + "?filter=Node.Meta.x%20%3D%3D%20y").body())
-        .isEqualTo(
-            "filters on 'Node.Meta' are not supported: use Service.Meta, Service.Tags or"
-                + " Service.ID");
+    assertThat(node.get(orders + "?filter=Node.Colour%20%3D%3D%20y").body())
+        .contains("unknown name 'Node.Colour'");
   }
 
   /** The node streams a response of this size. */
@@ -170,7 +168,8 @@ class ConsulTest {
         .isEqualTo(
             JsonParser.parseString(
                 "{\"consul\": [], \"orders\": [\"v1\", \"blue\", \"green\"], \"stock\": []}"));
-    assertThat(values(list("/v1/catalog/nodes"), "Address")).containsExactly("10.0.0.1");
+    assertThat(values(list("/v1/catalog/nodes"), "Address"))
+        .containsExactly("10.0.0.1", "127.0.0.1");
   }
 
   /**

@@ -1,4 +1,4 @@
-package dev.rollcall.server.gateway.eureka;
+package dev.rollcall.server.gateway.http;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,15 +8,17 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses at the fastest level: lists are so repetitive that higher levels gain little. */
-final class FastGzip extends GZIPOutputStream {
+public final class FastGzip extends GZIPOutputStream {
   private static final int BUFFER_BYTES = 8 << 10;
 
-  FastGzip(OutputStream out) throws IOException {
+  /** Begins a compressed stream. */
+  public FastGzip(OutputStream out) throws IOException {
     super(out, BUFFER_BYTES);
     def.setLevel(Deflater.BEST_SPEED);
   }
 
-  static byte[] zip(byte[] bytes) {
+  /** Compresses bytes. */
+  public static byte[] zip(byte[] bytes) {
     var zipped = new ByteArrayOutputStream(bytes.length / 8 + 64);
     try (var stream = new FastGzip(zipped)) {
       stream.write(bytes);
