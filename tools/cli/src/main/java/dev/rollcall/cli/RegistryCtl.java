@@ -67,6 +67,7 @@ public final class RegistryCtl implements Callable<Integer> {
           Map.entry("template", TemplateCommand.class),
           Map.entry("lock", LockCommand.class),
           Map.entry("guard", GuardCommand.class),
+          Map.entry("host", HostCommand.class),
           Map.entry("status", StatusCommand.class),
           Map.entry("top", TopCommand.class),
           Map.entry("doctor", DoctorCommand.class),
