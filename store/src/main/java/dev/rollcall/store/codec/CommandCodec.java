@@ -54,20 +54,7 @@ public final class CommandCodec {
 
   /** Encodes a request for the log, or to forward it to the leader. */
   public static byte[] encode(Request request) {
-    var builder = CommandRecord.newBuilder();
-    request
-        .repeat()
-        .ifPresent(repeat ->
-            builder
-                .setSessionId(repeat.sessionId())
-                .setSequence(repeat.sequence())
-                .setLowestUnacknowledged(repeat.lowestUnacknowledged()));
-    if (!request.caller().equals(Request.Caller.NOBODY)) {
-      builder.setAsker(
-          Asker.newBuilder()
-              .setName(request.caller().name())
-              .setAccessEpoch(request.caller().accessEpoch()));
-    }
+    var builder = withoutCommand(request);
     switch (request.command()) {
       case Command.Register register -> builder.setRegister(toMessage(register));
       case Command.Update update -> builder.setUpdate(toMessage(update));
@@ -123,6 +110,24 @@ public final class CommandCodec {
       case Command.EditAccess(var edit) -> builder.setEditAccess(AccessCodec.toMessage(edit));
     }
     return ProtoBytes.of(builder.build());
+  }
+
+  private static CommandRecord.Builder withoutCommand(Request request) {
+    var builder = CommandRecord.newBuilder();
+    request
+        .repeat()
+        .ifPresent(repeat ->
+            builder
+                .setSessionId(repeat.sessionId())
+                .setSequence(repeat.sequence())
+                .setLowestUnacknowledged(repeat.lowestUnacknowledged()));
+    if (!request.caller().equals(Request.Caller.NOBODY)) {
+      builder.setAsker(
+          Asker.newBuilder()
+              .setName(request.caller().name())
+              .setAccessEpoch(request.caller().accessEpoch()));
+    }
+    return builder;
   }
 
   /**

@@ -18,6 +18,8 @@ import dev.rollcall.store.instance.InstanceStateCodec;
  * Encodes and decodes outcomes, for responses to forwarded commands and for the rows of sessions.
  */
 public final class OutcomeCodec {
+  private static final EmptyOutcome EMPTY = EmptyOutcome.getDefaultInstance();
+
   private OutcomeCodec() {}
 
   /** Encodes an outcome. Equal outcomes have equal bytes. */
@@ -28,7 +30,7 @@ public final class OutcomeCodec {
           builder.setRegistered(
               RegisteredOutcome.newBuilder().setLeaseId(o.leaseId()).setTtlMillis(o.ttlMillis()));
       case Outcome.Updated o -> builder.setUpdated(o.instance().message());
-      case Outcome.Deregistered o -> builder.setDeregistered(EmptyOutcome.getDefaultInstance());
+      case Outcome.Deregistered o -> builder.setDeregistered(EMPTY);
       case Outcome.LeasesExpired o ->
           builder.setLeasesExpired(
               LeasesExpiredOutcome.newBuilder().setLeases(o.leases()).setInstances(o.instances()));
@@ -40,13 +42,12 @@ public final class OutcomeCodec {
           builder.setOverrideSet(InstanceStateCodec.toMessage(o.override()));
       case Outcome.OverrideCleared o -> builder.setOverrideCleared(o.existed());
       case Outcome.SpecPut o -> builder.setSpecPut(SpecCodec.toMessage(o.spec()));
-      case Outcome.SpecDeleted o -> builder.setSpecDeleted(EmptyOutcome.getDefaultInstance());
-      case Outcome.SpecNotFound o -> builder.setSpecNotFound(EmptyOutcome.getDefaultInstance());
+      case Outcome.SpecDeleted o -> builder.setSpecDeleted(EMPTY);
+      case Outcome.SpecNotFound o -> builder.setSpecNotFound(EMPTY);
       case Outcome.RevisionMismatch o -> builder.setRevisionMismatch(o.actual());
-      case Outcome.GuardEngaged o -> builder.setGuardEngaged(EmptyOutcome.getDefaultInstance());
+      case Outcome.GuardEngaged o -> builder.setGuardEngaged(EMPTY);
       case Outcome.GuardReleased o -> builder.setGuardReleased(o.suspects());
-      case Outcome.GuardNotEngaged o ->
-          builder.setGuardNotEngaged(EmptyOutcome.getDefaultInstance());
+      case Outcome.GuardNotEngaged o -> builder.setGuardNotEngaged(EMPTY);
       case Outcome.LeasesMarked o ->
           builder.setLeasesJudged(
               LeasesJudgedOutcome.newBuilder().setLeases(o.leases()).setInstances(o.instances()));
@@ -59,23 +60,18 @@ public final class OutcomeCodec {
       case Outcome.CompactionAnnounced o -> builder.setCompactionAnnounced(o.isNew());
       case Outcome.LeaseExists o -> builder.setLeaseExists(o.leaseId());
       case Outcome.HostEdited o -> builder.setHostEdited(o.isChanged());
-      case Outcome.HostInUse o -> builder.setHostInUse(EmptyOutcome.getDefaultInstance());
-      case Outcome.HostFull o -> builder.setHostFull(EmptyOutcome.getDefaultInstance());
+      case Outcome.HostInUse o -> builder.setHostInUse(EMPTY);
+      case Outcome.HostFull o -> builder.setHostFull(EMPTY);
       case Outcome.SessionOpened o -> builder.setSessionOpened(o.sessionId());
       case Outcome.AccessEdited o -> builder.setAccessEdited(o.isChanged());
-      case Outcome.LastAdministrator o ->
-          builder.setLastAdministrator(EmptyOutcome.getDefaultInstance());
-      case Outcome.TooManyRules o -> builder.setTooManyRules(EmptyOutcome.getDefaultInstance());
+      case Outcome.LastAdministrator o -> builder.setLastAdministrator(EMPTY);
+      case Outcome.TooManyRules o -> builder.setTooManyRules(EMPTY);
       case Outcome.AccessOutdated o -> builder.setAccessOutdated(o.epoch());
-      case Outcome.Nothing o -> builder.setNothing(EmptyOutcome.getDefaultInstance());
+      case Outcome.Nothing o -> builder.setNothing(EMPTY);
       case Outcome.InstanceNotFound o ->
           builder.setInstanceNotFound(InstanceCodec.toMessage(o.key()));
       case Outcome.LeaseNotFound o -> builder.setLeaseNotFound(o.leaseId());
-      case Outcome.LeaseFull o ->
-          builder.setLeaseFull(
-              LeaseFullOutcome.newBuilder()
-                  .setLeaseId(o.leaseId())
-                  .setInstancesMax(o.instancesMax()));
+      case Outcome.LeaseFull o -> builder.setLeaseFull(toMessage(o));
       case Outcome.StaleIncarnation o ->
           builder.setStaleIncarnation(
               StaleIncarnationOutcome.newBuilder()
@@ -88,7 +84,7 @@ public final class OutcomeCodec {
       case Outcome.KeysDeleted o -> builder.setKeysDeleted(o.keys());
       case Outcome.Transacted o -> builder.setTransacted(KeyOutcomeCodec.toMessage(o));
       case Outcome.LeaseKeysFull o -> builder.setLeaseKeysFull(o.leaseId());
-      case Outcome.TooManyKeys o -> builder.setTooManyKeys(EmptyOutcome.getDefaultInstance());
+      case Outcome.TooManyKeys o -> builder.setTooManyKeys(EMPTY);
       case Outcome.SessionExpired o -> builder.setSessionExpired(o.sessionId());
       case Outcome.RequestTooOld o -> builder.setRequestTooOld(o.sequence());
     }
@@ -112,19 +108,11 @@ public final class OutcomeCodec {
   private static Outcome decode(OutcomeRecord message) {
     long revision = message.getRevision();
     return switch (message.getOutcomeCase()) {
-      case REGISTERED ->
-          new Outcome.Registered(
-              revision,
-              message.getRegistered().getLeaseId(),
-              message.getRegistered().getTtlMillis());
+      case REGISTERED -> registered(revision, message.getRegistered());
       case UPDATED ->
           new Outcome.Updated(revision, InstanceCodec.registeredFromMessage(message.getUpdated()));
       case DEREGISTERED -> new Outcome.Deregistered(revision);
-      case LEASES_EXPIRED ->
-          new Outcome.LeasesExpired(
-              revision,
-              message.getLeasesExpired().getLeases(),
-              message.getLeasesExpired().getInstances());
+      case LEASES_EXPIRED -> expired(revision, message.getLeasesExpired());
       case LEASE_GRANTED -> granted(revision, message.getLeaseGranted());
       case LEASE_REVOKED -> new Outcome.LeaseRevoked(revision, message.getLeaseRevoked());
       case OVERRIDE_SET ->
@@ -182,6 +170,20 @@ public final class OutcomeCodec {
           throw new IllegalArgumentException(
               "the outcome is missing, or this version does not support it");
     };
+  }
+
+  private static LeaseFullOutcome.Builder toMessage(Outcome.LeaseFull full) {
+    return LeaseFullOutcome.newBuilder()
+        .setLeaseId(full.leaseId())
+        .setInstancesMax(full.instancesMax());
+  }
+
+  private static Outcome registered(long revision, RegisteredOutcome message) {
+    return new Outcome.Registered(revision, message.getLeaseId(), message.getTtlMillis());
+  }
+
+  private static Outcome expired(long revision, LeasesExpiredOutcome message) {
+    return new Outcome.LeasesExpired(revision, message.getLeases(), message.getInstances());
   }
 
   private static Outcome granted(long revision, LeaseGrantedOutcome message) {
