@@ -74,6 +74,7 @@ final class FormatFixture {
       addDataOfLevel2(client, data);
       addDataOfLevel4(client);
       addDataOfLevel5(client, data);
+      HostsLevelFixture.add(client);
       LargeRegistration.createLongRow(client);
       client.save(saved.resolve("backup"));
       zip(saved, target.resolve("backup.zip"));
@@ -134,7 +135,8 @@ final class FormatFixture {
   /** Starts a node with this directory, and describes everything that it returns. */
   static String contents(Path data) {
     var lines = new ArrayList<String>();
-    try (var node = TestNode.single(data);
+    // A silent host must stay, however old the fixture is.
+    try (var node = TestNode.single(data, "--silent-host-retention=876000h");
         var client = new TestClient(node.clientAddress())) {
       for (String service : List.of("orders", "payments", "emptied")) {
         var resolved =
@@ -157,12 +159,19 @@ final class FormatFixture {
                           each.getOverride().getActor(),
                           each.getOverride().getReason())));
       for (String namespace : List.of("", "etcd")) {
-        KeysGrpc.newBlockingStub(client.channel())
-            .rangeKeys(RangeKeysRequest.newBuilder().setNamespace(namespace).build())
-            .getKeysList()
-            .forEach(key -> lines.add(line(key)));
+        var page = RangeKeysRequest.newBuilder().setNamespace(namespace);
+        do {
+          var found = KeysGrpc.newBlockingStub(client.channel()).rangeKeys(page.build());
+          found.getKeysList().forEach(key -> lines.add(line(key)));
+          page.setPageToken(found.getNextPageToken());
+        } while (!page.getPageToken().isEmpty());
       }
       lines.addAll(describeAccess(client, data));
+      int foundingLevel = node.storeStatus().foundingLevel();
+      if (foundingLevel != 0) {
+        lines.add("founded at level " + foundingLevel);
+        lines.addAll(HostsLevelFixture.describe(client));
+      }
     }
     return String.join("\n", lines) + "\n";
   }
@@ -359,7 +368,9 @@ final class FormatFixture {
     return "key %s '%s' created %d modified %d version %d lease %d"
         .formatted(
             key.getKey(),
-            key.getValue().toStringUtf8(),
+            key.getValue().size() > 100
+                ? key.getValue().size() + " bytes"
+                : key.getValue().toStringUtf8(),
             key.getCreateRevision(),
             key.getModRevision(),
             key.getVersion(),

@@ -18,6 +18,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -97,7 +98,7 @@ class EtcdTransactionsTest {
             .toList();
 
     assertThat(puts)
-        .map(put -> Futures.getUnchecked(put).getPrevKv().getVersion())
+        .map(put -> answer(put).getPrevKv().getVersion())
         .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 300).boxed().toList());
   }
 
@@ -119,10 +120,13 @@ class EtcdTransactionsTest {
 
     assertThat(
             deletions.stream()
-                .mapToLong(it ->
-                    Futures.getUnchecked(it).getResponses(0).getResponseDeleteRange().getDeleted())
+                .mapToLong(it -> answer(it).getResponses(0).getResponseDeleteRange().getDeleted())
                 .sum())
         .isEqualTo(200);
+  }
+
+  private static <A> A answer(Future<A> call) {
+    return Objects.requireNonNull(Futures.getUnchecked(call));
   }
 
   private static DeleteRangeRequest.Builder rangeAToB() {
