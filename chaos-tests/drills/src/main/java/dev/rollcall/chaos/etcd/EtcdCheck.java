@@ -59,7 +59,6 @@ public final class EtcdCheck extends Drill {
       cluster.startAll();
       cluster.awaitServing();
       cluster.awaitLeader(cluster.nodes());
-      cluster.raiseFeatureLevel();
       boolean isSame = compare(cluster, directory);
       if (only.contains(PATRONI)) {
         testPatroni(cluster, directory);
