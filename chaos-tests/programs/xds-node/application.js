@@ -13,7 +13,7 @@ const grpc = require('@grpc/grpc-js');
 require('@grpc/grpc-js-xds').register();
 
 const FIRST_MILLIS_MAX = 60_000;
-const CALL_MILLIS_MAX = 10_000;
+const CALL_MILLIS_MAX = 30_000;
 
 const [perSecond, ...services] = process.argv.slice(2);
 const stops = [];

@@ -23,7 +23,7 @@ public final class TextService {
   private static final int STOP_SECONDS = 5;
 
   /** The only method, with a text as request and response. */
-  static final MethodDescriptor<String, String> METHOD =
+  public static final MethodDescriptor<String, String> METHOD =
       MethodDescriptor.newBuilder(new Text(), new Text())
           .setType(MethodDescriptor.MethodType.UNARY)
           .setFullMethodName("application.Service/Request")

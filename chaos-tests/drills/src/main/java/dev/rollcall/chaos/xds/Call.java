@@ -5,20 +5,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A call, read from the output of a program.
+ * A call of a gRPC program, or a request through Envoy.
  *
+ * @param name that the caller asked the registry for
  * @param startMillis since 1970
- * @param status name of the gRPC status
+ * @param status {@link #OK}, or else a status of gRPC or HTTP
  * @param response id of the instance, or the error
  */
 record Call(
-    Kind caller,
-    String service,
-    long startMillis,
-    long tookMillis,
-    String status,
-    String response) {
-  private static final Pattern LINE = Pattern.compile("(\\w+) (\\d+) (\\d+) ([A-Z_]+) (.*)");
+    Kind caller, String name, long startMillis, long tookMillis, String status, String response) {
+  static final String OK = "OK";
+
+  private static final Pattern LINE = Pattern.compile("(\\S+) (\\d+) (\\d+) ([A-Z_]+) (.*)");
 
   /** Parses a line of the program; empty for log output of its libraries. */
   static Optional<Call> read(Kind caller, String line) {
@@ -36,7 +34,7 @@ record Call(
   }
 
   boolean isFailed() {
-    return !status.equals("OK");
+    return !status.equals(OK);
   }
 
   /** Returns whether the response came from this instance. */
@@ -44,10 +42,15 @@ record Call(
     return !isFailed() && response.equals(instance);
   }
 
+  /** Returns whether the call was for this service, at any of its endpoints. */
+  boolean isTo(String service) {
+    return name.equals(service) || name.startsWith(service + ":");
+  }
+
   /** Returns the call as text. */
   String text() {
     return "%s called %s for %d ms: %s %s"
-        .formatted(caller.title(), service, tookMillis, status, response);
+        .formatted(caller.title(), name, tookMillis, status, response);
   }
 
   long endMillis() {

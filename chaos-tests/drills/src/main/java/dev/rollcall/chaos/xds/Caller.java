@@ -1,57 +1,30 @@
 package dev.rollcall.chaos.xds;
 
-import dev.rollcall.testkit.node.ChildProcess;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/** A gRPC program that calls services at a steady rate. Not thread-safe. */
-final class Caller implements AutoCloseable {
-  private final Kind kind;
-  private final ChildProcess process;
-  private final List<Call> calls = new ArrayList<>();
-  private int linesRead;
+/** Calls services at a steady rate. */
+interface Caller extends AutoCloseable {
+  Kind kind();
 
-  Caller(Kind kind, ChildProcess process) {
-    this.kind = kind;
-    this.process = process;
-  }
+  /** Returns the names that it calls. */
+  List<String> names();
 
   /** Returns its finished calls. */
-  List<Call> calls() {
-    List<String> lines = process.lines();
-    for (String line : lines.subList(linesRead, lines.size())) {
-      Call.read(kind, line).ifPresent(calls::add);
-    }
-    linesRead = lines.size();
-    return Collections.unmodifiableList(calls);
+  Stream<Call> calls();
+
+  /** Returns its finished calls to a service that began at this time or later, the oldest first. */
+  default List<Call> calls(String service, long sinceMillis) {
+    return calls()
+        .filter(call -> call.startMillis() >= sinceMillis && call.isTo(service))
+        .sorted(Comparator.comparingLong(Call::startMillis))
+        .toList();
   }
 
-  /** Returns the time of each service's first response, in milliseconds since 1970. */
-  Map<String, Long> firstResponses() {
-    var first = new HashMap<String, Long>();
-    calls().stream()
-        .filter(call -> !call.isFailed())
-        .forEach(call -> first.merge(call.service(), call.endMillis(), Math::min));
-    return first;
-  }
-
-  /** Returns the time from the first call until all services had responded. */
-  Duration startDuration() {
-    long begin = calls().stream().mapToLong(Call::startMillis).min().orElseThrow();
-    return Duration.ofMillis(Collections.max(firstResponses().values()) - begin);
-  }
-
-  /** Stops the program after its last call. */
-  void stop() {
-    process.stop();
-  }
+  /** Stops calling, and waits for the last responses. */
+  void stop();
 
   @Override
-  public void close() {
-    process.close();
-  }
+  void close();
 }

@@ -1,6 +1,6 @@
 package dev.rollcall.chaos.xds;
 
-/** The events that happen while programs call services. */
+/** The events that happen while gRPC programs and Envoys call services. */
 enum Event {
   QUIET("no changes"),
   DRAIN("an instance starts, another one is drained and stopped"),
@@ -10,7 +10,9 @@ enum Event {
   CANARY("a canary gets 50 % of the calls, and is stopped"),
   WEIGHT("an instance has a weight for 60 % of the calls"),
   ZONES("instances start in a second zone, and stop"),
-  START("programs start while two of three nodes are down"),
+  POLICY("a service gets each balancing policy"),
+  NAMES("gRPC programs call subsets and named endpoints"),
+  START("callers start while two of three nodes are down"),
   OUTAGE("all nodes are killed and restarted");
 
   private final String title;

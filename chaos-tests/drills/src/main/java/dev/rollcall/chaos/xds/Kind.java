@@ -1,47 +1,22 @@
 package dev.rollcall.chaos.xds;
 
-import dev.rollcall.chaos.process.NodeCluster;
-import dev.rollcall.chaos.spring.Build;
 import dev.rollcall.client.Locality;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
- * The kinds of gRPC programs. A program can only switch between nodes if one address resolves to
- * all of them. The supported forms of such an address differ.
+ * The kinds of callers: gRPC programs, and Envoys that get endpoints alone (EDS) or also clusters
+ * and routes (ADS), as differences (delta) or as the state of the world (SotW).
  */
 enum Kind {
-  JAVA("grpc-java", "a") {
-    @Override
-    String address(NodeCluster cluster) {
-      return "dns:///" + Programs.HOST + ":" + cluster.endpoint(0).split(":", 2)[1];
-    }
+  JAVA("grpc-java", "a"),
+  NODE("grpc-js", "b"),
+  EDS_DELTA("Envoy EDS delta", "a"),
+  EDS_SOTW("Envoy EDS SotW", "b"),
+  ADS_DELTA("Envoy ADS delta", "b"),
+  ADS_SOTW("Envoy ADS SotW", "a");
 
-    @Override
-    List<String> command(Path home, Path directory, List<String> arguments) {
-      return new Build(home, directory)
-          .interopCommand("xds", "dev.rollcall.interop.xds.Application", arguments);
-    }
-  },
-
-  NODE("grpc-js", "b") {
-    @Override
-    String address(NodeCluster cluster) {
-      return cluster.nodes().stream()
-          .map(cluster::endpoint)
-          .collect(Collectors.joining(",", "ipv4:", ""));
-    }
-
-    @Override
-    List<String> command(Path home, Path directory, List<String> arguments) {
-      var command = new ArrayList<>(List.of("node"));
-      command.add(home.resolve("chaos-tests/programs/xds-node/application.js").toString());
-      command.addAll(arguments);
-      return command;
-    }
-  };
+  static final List<Kind> PROGRAMS = List.of(JAVA, NODE);
+  static final List<Kind> ENVOYS = List.of(EDS_DELTA, EDS_SOTW, ADS_DELTA, ADS_SOTW);
 
   private final String title;
   private final String zone;
@@ -51,19 +26,20 @@ enum Kind {
     this.zone = zone;
   }
 
-  /** Returns the name of the library. */
   String title() {
     return title;
   }
 
-  /** Returns the locality of its programs. */
   Locality locality() {
     return new Locality("", zone, "");
   }
 
-  /** Returns the address for all nodes. */
-  abstract String address(NodeCluster cluster);
+  /** Returns whether it gets routes from the registry, and with them the shares of canaries. */
+  boolean hasRoutes() {
+    return this != EDS_DELTA && this != EDS_SOTW;
+  }
 
-  /** Returns the command that starts a program. */
-  abstract List<String> command(Path home, Path directory, List<String> arguments);
+  boolean isDelta() {
+    return this == EDS_DELTA || this == ADS_DELTA;
+  }
 }

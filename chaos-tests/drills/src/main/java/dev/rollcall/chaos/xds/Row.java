@@ -3,62 +3,53 @@ package dev.rollcall.chaos.xds;
 import dev.rollcall.chaos.process.Timing;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * An event with the results of its calls.
+ * An event or an experiment with the results of its calls.
  *
- * @param killed calls that failed because their instance was killed
+ * @param excused the number of calls that failed because their instance was killed or absent
  * @param failed other failed calls
- * @param reaction of the programs
+ * @param reaction of the callers
  */
 record Row(
-    Event event,
-    int calls,
-    List<Call> killed,
-    List<Call> failed,
-    Duration slowest,
-    String reaction) {
-  /** The maximum time until a program notices a broken connection, also on a busy machine. */
-  private static final long DETECTION_MILLIS = 1_000;
-
-  private static final String FORMAT = "%-50s %7s %7s %7s %8s  %s%n";
+    String title, int calls, long excused, List<Call> failed, Duration slowest, String reaction) {
+  private static final String FORMAT = "%-56s %6s %6s %7s %8s  %s%n";
+  private static final int FAILURES_SHOWN = 5;
 
   /** The header of the table. */
   static final String TITLES =
-      FORMAT.formatted("", "calls", "failed", "killed", "slowest", "reaction of the programs");
+      FORMAT.formatted("", "calls", "failed", "excused", "slowest", "reaction of the callers");
 
   /**
-   * Evaluates an event.
+   * Evaluates calls.
    *
-   * @param calls that began during it
-   * @param kills times at which instances of payments were killed
+   * @param isExcused whether a failed call could not have succeeded
    */
-  static Row of(Event event, List<Call> calls, List<Long> kills, String reaction) {
+  static Row of(String title, List<Call> calls, Predicate<Call> isExcused, String reaction) {
     List<Call> failed = calls.stream().filter(Call::isFailed).toList();
-    List<Call> killed = failed.stream().filter(call -> isKilled(call, kills)).toList();
     return new Row(
-        event,
+        title,
         calls.size(),
-        killed,
-        failed.stream().filter(call -> !killed.contains(call)).toList(),
+        failed.stream().filter(isExcused).count(),
+        failed.stream().filter(isExcused.negate()).toList(),
         Duration.ofMillis(calls.stream().mapToLong(Call::tookMillis).max().orElse(0)),
         reaction);
   }
 
-  /**
-   * Returns whether a call failed because of a kill: until the program has noticed the broken
-   * connection, long before the lease ends.
-   */
-  private static boolean isKilled(Call call, List<Long> kills) {
-    return call.service().equals(XdsTestbed.PAYMENTS)
-        && kills.stream()
-            .anyMatch(
-                kill -> call.endMillis() >= kill && call.startMillis() < kill + DETECTION_MILLIS);
+  boolean isPassed() {
+    return failed.isEmpty();
   }
 
-  /** Returns a line of the table. */
+  /** Returns a line of the table, and one for each of the first failed calls. */
   String text() {
-    return FORMAT.formatted(
-        event.title(), calls, failed.size(), killed.size(), Timing.seconds(slowest), reaction);
+    var text =
+        new StringBuilder(
+            FORMAT.formatted(
+                title, calls, failed.size(), excused, Timing.seconds(slowest), reaction));
+    failed.stream()
+        .limit(FAILURES_SHOWN)
+        .forEach(call -> text.append("FAILED: %s%n".formatted(call.text())));
+    return text.toString();
   }
 }

@@ -5,26 +5,38 @@ import dev.rollcall.chaos.spring.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** {@code bin/drill xds-check}: tests gRPC programs that find services by xDS. */
+/** {@code bin/drill xds-check}: tests gRPC programs and Envoys that find services by xDS. */
 @Command(
     name = "xds-check",
     description = {
-      "Starts three nodes, and three services with three instances each. Two gRPC programs, one in"
-          + " Java and one for Node.js, find the services by xds:/// and call them continuously."
-          + " Meanwhile, instances start, are drained, are killed, get other weights and serve as"
-          + " canaries, and nodes are restarted and killed."
+      "Runs the examples of docs/xds.md. Then two gRPC programs, in Java and for Node.js, and four"
+          + " Envoys (endpoints alone, or also clusters and routes; by both variants of the"
+          + " protocol) call three services continuously. Meanwhile, instances start, are drained,"
+          + " are killed, get other weights and serve as canaries, and the three nodes are"
+          + " restarted and killed.",
+      "With --only experiments, it measures Envoy in ten experiments against one node.",
+      "The variable ENVOY names another Envoy than that of 'bin/prepare envoy'."
     },
     exitCodeList = {
-      "0:only calls to killed instances failed, and each instance got its share",
+      "0:only calls to killed or absent instances failed (excused), each instance got its share,"
+          + " and no update was rejected",
       "1:a check failed, or a program could not be built or started",
       "2:wrong usage"
     })
 public final class XdsCheck extends Drill {
-  private static final int FAILURES_SHOWN = 20;
+  private static final String EXAMPLES = "examples";
+  private static final String EVENTS = "events";
+  private static final String EXPERIMENTS = "experiments";
 
   @Option(
       names = "--home",
@@ -34,50 +46,89 @@ public final class XdsCheck extends Drill {
 
   @Option(
       names = "--only",
-      paramLabel = "EVENT",
+      paramLabel = "PART",
       split = ",",
-      description =
-          "quiet, drain, kill, leader, nodes, canary, weight, zones, start or outage; by default"
-              + " all.")
-  private List<Event> only = List.of(Event.values());
+      converter = Parts.class,
+      completionCandidates = Parts.class,
+      description = "${COMPLETION-CANDIDATES}; by default examples and events.")
+  private List<String> only = List.of(EXAMPLES, EVENTS);
 
   @Override
   protected boolean run(Path directory) throws IOException {
+    Path root = home.toAbsolutePath();
+    printEvent("using " + Envoy.program(root));
+    List<Event> events = chosen(EVENTS, Event.values());
+    List<Experiment> experiments = chosen(EXPERIMENTS, Experiment.values());
+    var rows = new ArrayList<Row>();
+    try {
+      if (only.contains(EXAMPLES) || !experiments.isEmpty()) {
+        try (var testbed = new XdsTestbed(root, directory.resolve("one-node"), 1)) {
+          if (only.contains(EXAMPLES)) {
+            printEvent("the examples of docs/xds.md");
+            rows.add(new Examples(testbed).run());
+          }
+          for (Experiment experiment : experiments) {
+            printEvent(experiment.title());
+            rows.add(Experiments.run(testbed, experiment));
+          }
+        }
+      }
+      if (!events.isEmpty()) {
+        rows.addAll(runEvents(root, directory, events));
+      }
+    } finally {
+      if (!rows.isEmpty()) {
+        System.out.print(Row.TITLES);
+        rows.forEach(row -> System.out.print(row.text()));
+      }
+    }
+    return rows.stream().allMatch(Row::isPassed);
+  }
+
+  private List<Row> runEvents(Path root, Path directory, List<Event> chosen) throws IOException {
     printEvent("building the Java program");
-    new Build(home, directory).interop("xds");
-    try (var testbed = new XdsTestbed(directory);
-        var programs = new Programs(home, directory, testbed.cluster())) {
-      List<Row> rows = runEvents(testbed, programs);
-      System.out.print(Row.TITLES);
-      rows.forEach(row -> System.out.print(row.text()));
-      List<Call> failed = rows.stream().flatMap(row -> row.failed().stream()).toList();
-      failed.stream().limit(FAILURES_SHOWN).forEach(call -> print("FAILED: " + call.text()));
-      return failed.isEmpty();
+    new Build(root, directory).interop("xds");
+    try (var testbed = new XdsTestbed(root, directory.resolve("three-nodes"), 3);
+        var events = new Events(testbed)) {
+      return events.run(chosen, this::printEvent);
     }
   }
 
-  private List<Row> runEvents(XdsTestbed testbed, Programs programs) {
-    var events = new Events(testbed, programs);
-    var finished = new ArrayList<FinishedEvent>();
-    for (Event event : only) {
-      printEvent(event.title());
-      long begin = System.currentTimeMillis();
-      String reaction = events.run(event);
-      finished.add(new FinishedEvent(event, begin, System.currentTimeMillis(), reaction));
-    }
-    programs.stop();
-    return finished.stream()
-        .map(each ->
-            Row.of(
-                each.event(),
-                programs.calls(each.beginMillis()).stream()
-                    .filter(call -> call.startMillis() < each.endMillis())
-                    .toList(),
-                events.kills(),
-                each.reaction()))
+  /** Returns the parts of a group that {@code --only} names, in its order. */
+  private <P extends Enum<P>> List<P> chosen(String group, P[] parts) {
+    return only.stream()
+        .flatMap(name ->
+            Arrays.stream(parts).filter(part -> name.equals(group) || name.equals(name(part))))
         .toList();
   }
 
-  /** A finished event. */
-  private record FinishedEvent(Event event, long beginMillis, long endMillis, String reaction) {}
+  private static String name(Enum<?> part) {
+    return part.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** The values of {@code --only}: each group, followed by its parts. */
+  static final class Parts implements Iterable<String>, ITypeConverter<String> {
+    private static final List<String> NAMES =
+        Stream.of(
+                Stream.of(EXAMPLES, EVENTS),
+                Arrays.stream(Event.values()).map(XdsCheck::name),
+                Stream.of(EXPERIMENTS),
+                Arrays.stream(Experiment.values()).map(XdsCheck::name))
+            .flatMap(names -> names)
+            .toList();
+
+    @Override
+    public Iterator<String> iterator() {
+      return NAMES.iterator();
+    }
+
+    @Override
+    public String convert(String text) {
+      String name = text.toLowerCase(Locale.ROOT);
+      if (!NAMES.contains(name)) {
+        throw new TypeConversionException("expected one of " + String.join(", ", NAMES));
+      }
+      return name;
+    }
+  }
 }

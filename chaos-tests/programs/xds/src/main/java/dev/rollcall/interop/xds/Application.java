@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Application {
   private static final Duration FIRST_MAX = Duration.ofMinutes(1);
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
+  private static final Duration CALL_MAX = Duration.ofSeconds(30);
 
   private static final MethodDescriptor<String, String> ASK =
       MethodDescriptor.newBuilder(new Text(), new Text())
