@@ -1,17 +1,12 @@
 package dev.rollcall.server.gateway.consul;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import dev.rollcall.server.keys.KeyTransaction;
 import dev.rollcall.store.kv.KeyEntry;
-import dev.rollcall.store.kv.KeyPage;
 import dev.rollcall.store.kv.KeyView;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +26,13 @@ import java.util.function.Function;
  * @param state empty if the key has no flags and no lock data
  */
 record KvItem(KeyEntry value, Optional<KeyEntry> state, Optional<KeyEntry> lock) {
-  private static final int PAGE_SIZE = 1_000;
-
   static final String VALUE = "kv/";
   static final String STATE = "state/";
   static final String LOCK = "lock/";
   static final String DELAY = "delay/";
+
+  /** The prefixes of the registry's keys that make up a key. */
+  static final List<String> PARTS = List.of(VALUE, LOCK, STATE);
 
   /** Returns a key; empty if it does not exist. */
   static Optional<KvItem> of(String key, Function<String, Optional<KeyEntry>> find) {
@@ -44,20 +40,30 @@ record KvItem(KeyEntry value, Optional<KeyEntry> state, Optional<KeyEntry> lock)
         .map(value -> new KvItem(value, find.apply(STATE + key), find.apply(LOCK + key)));
   }
 
-  /** Returns the keys that begin with a prefix, in order. */
-  static List<KvItem> withPrefix(KeyView view, String prefix) {
-    var items = new ArrayList<KvItem>();
-    Optional<String> after = Optional.empty();
-    KeyPage page;
-    do {
-      page = view.keys(KvRoutes.NAMESPACE, VALUE + prefix, after, PAGE_SIZE);
-      for (KeyEntry entry : page.entries()) {
-        of(entry.key().substring(VALUE.length()), name -> view.key(KvRoutes.NAMESPACE, name))
-            .ifPresent(items::add);
-        after = Optional.of(entry.key());
-      }
-    } while (page.hasMore());
-    return items;
+  /** Returns the key that has this value. */
+  static KvItem of(KeyEntry value, KeyView view) {
+    return new KvItem(
+        value,
+        view.key(KvStore.NAMESPACE, STATE + key(value)),
+        view.key(KvStore.NAMESPACE, LOCK + key(value)));
+  }
+
+  /** Returns a key that does not exist. */
+  static KvItem missing(String key) {
+    var value = new KeyEntry(KvStore.NAMESPACE, VALUE + key, ByteString.EMPTY, 0, 0, 0, 0);
+    return new KvItem(value, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns Consul's name of the key that has this value. */
+  static String key(KeyEntry value) {
+    return value.key().substring(VALUE.length());
+  }
+
+  /** Returns {@code kv/KEY} for each part of a key, and other names unchanged. */
+  static String valueName(String name) {
+    return name.startsWith(STATE) || name.startsWith(LOCK)
+        ? VALUE + name.substring(name.indexOf('/') + 1)
+        : name;
   }
 
   /** Returns a copy with the commit revision in place of pending revisions. */
@@ -70,10 +76,6 @@ record KvItem(KeyEntry value, Optional<KeyEntry> state, Optional<KeyEntry> lock)
 
   KvItem withoutValue() {
     return new KvItem(value.withoutValue(), state, lock);
-  }
-
-  String key() {
-    return value.key().substring(VALUE.length());
   }
 
   /** Returns the revision of the last change of the value, the flags or the lock. */
@@ -89,22 +91,20 @@ record KvItem(KeyEntry value, Optional<KeyEntry> state, Optional<KeyEntry> lock)
     return lock.map(entry -> entry.value().toStringUtf8());
   }
 
+  /** Returns whether the lock has ended with the session of its holder. */
+  boolean isOrphaned() {
+    return lock.isEmpty() && !KvState.of(state).holder().isEmpty();
+  }
+
   /** Returns the JSON object of Consul's API. */
-  JsonObject json(boolean hasValue) {
+  JsonObject json() {
     KvState known = KvState.of(state);
     var json = new JsonObject();
     json.addProperty("LockIndex", known.locks());
-    json.addProperty("Key", key());
+    json.addProperty("Key", key(value));
     json.add("Flags", new JsonPrimitive(new BigInteger(Long.toUnsignedString(known.flags()))));
-    if (hasValue) {
-      ByteString bytes = value.value();
-      json.add(
-          "Value",
-          bytes.isEmpty()
-              ? JsonNull.INSTANCE
-              : new JsonPrimitive(
-                  new String(Base64.getEncoder().encode(bytes.toByteArray()), UTF_8)));
-    }
+    byte[] bytes = value.value().toByteArray();
+    json.addProperty("Value", bytes.length == 0 ? null : Base64.getEncoder().encodeToString(bytes));
     session().ifPresent(id -> json.addProperty("Session", id));
     json.addProperty("CreateIndex", value.createRevision());
     json.addProperty("ModifyIndex", modifyIndex());

@@ -43,7 +43,7 @@ record KvState(long flags, long locks, String holder, long delayMillis) {
   }
 
   KvState lockedBy(KvSession session) {
-    return new KvState(flags, locks + 1, session.id(), session.delayMillis());
+    return new KvState(flags, locks + 1, session.id(), session.settings().delayMillis());
   }
 
   KvState released() {

@@ -1,47 +1,65 @@
 package dev.rollcall.server.gateway.consul;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongFunction;
 
-/** A transaction: either all operations take effect, or none. Not thread-safe. */
+/** One attempt of a transaction: either all operations take effect, or none. Not thread-safe. */
 final class KvTransaction {
-  private static final int OPERATIONS_MAX = 64;
+  private static final Set<String> WRITES =
+      Set.of("set", "cas", "lock", "unlock", "delete", "delete-tree", "delete-cas");
 
   private final KvWrites writes;
+  private final List<LongFunction<JsonObject>> results = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
+  private long resultBytes;
 
-  /** Thrown if an operation fails; then none takes effect. */
+  /** An operation of a transaction. */
+  sealed interface Operation {}
+
+  /** An operation on keys. */
+  record OnKey(String verb, String key, ByteString value, long flags, long index, String session)
+      implements Operation {
+    boolean isWrite() {
+      return WRITES.contains(verb);
+    }
+  }
+
+  /**
+   * A read of the catalog, which was made before the attempt.
+   *
+   * @param kind {@code Node}, {@code Service} or {@code Check}
+   * @param what names the object in an error message
+   */
+  record Lookup(String kind, String what, Optional<JsonElement> found) implements Operation {}
+
+  /**
+   * An operation that has failed.
+   *
+   * @param operation its index, from 0
+   * @param orphan a key whose lock-delay has to be started, since the holder's session has ended
+   */
+  record Failure(int operation, String why, Optional<String> orphan) {}
+
+  /** Thrown if operations fail; then none takes effect. */
   static final class Failed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final int operation;
-    private final @Nullable String orphan;
+    private final transient List<Failure> failures;
 
-    Failed(int operation, String why) {
-      this(operation, why, null);
+    Failed(List<Failure> failures) {
+      super(failures.getFirst().why(), null, false, false);
+      this.failures = failures;
     }
 
-    Failed(int operation, String why, @Nullable String orphan) {
-      super(why);
-      this.operation = operation;
-      this.orphan = orphan;
-    }
-
-    /** Returns the key whose lock-delay has to be started, since the holder's session has ended. */
-    Optional<String> orphan() {
-      return Optional.ofNullable(orphan);
-    }
-
-    /** Returns the index of the failed operation, from 0. */
-    int operation() {
-      return operation;
+    List<Failure> failures() {
+      return failures;
     }
   }
 
@@ -50,130 +68,135 @@ final class KvTransaction {
   }
 
   /**
-   * Runs the operations in order.
+   * Runs the operations in order. Like Consul, it continues after a failure, to report all.
    *
-   * @return the keys that were read, and those that were written, without their values
+   * @return a function from the revision of the transaction to its results
    * @throws Failed if an operation fails
    */
-  List<KvItem> run(JsonArray operations) {
-    if (operations.size() > OPERATIONS_MAX) {
-      throw ConsulQuery.refusal(
-          413,
-          "Transaction contains too many operations (%d > %d)"
-              .formatted(operations.size(), OPERATIONS_MAX));
-    }
-    var results = new ArrayList<KvItem>();
+  LongFunction<List<JsonObject>> run(List<Operation> operations) {
     for (int i = 0; i < operations.size(); i++) {
-      results.addAll(run(i, fields(operations.get(i))));
-    }
-    return results;
-  }
-
-  private static Map<String, JsonElement> fields(JsonElement operation) {
-    var fields = new TreeMap<String, JsonElement>(String.CASE_INSENSITIVE_ORDER);
-    if (operation.isJsonObject()) {
-      fields.putAll(operation.getAsJsonObject().asMap());
-    }
-    JsonElement kv = fields.get("KV");
-    if (kv == null || !kv.isJsonObject()) {
-      throw ConsulQuery.refusal(400, "only operations of 'KV' are supported");
-    }
-    fields.clear();
-    fields.putAll(kv.getAsJsonObject().asMap());
-    fields.values().removeIf(JsonElement::isJsonNull);
-    return fields;
-  }
-
-  private static String text(Map<String, JsonElement> fields, String name) {
-    JsonElement value = fields.get(name);
-    if (value != null && !value.isJsonPrimitive()) {
-      throw ConsulQuery.refusal(400, "Failed to parse body: '%s' must be a string".formatted(name));
-    }
-    return value == null ? "" : value.getAsString();
-  }
-
-  private static ByteString value(Map<String, JsonElement> fields) {
-    try {
-      return ByteString.copyFrom(Base64.getDecoder().decode(text(fields, "Value")));
-    } catch (IllegalArgumentException e) {
-      throw ConsulQuery.refusal(400, "Failed to parse body: 'Value' must be base64");
-    }
-  }
-
-  private List<KvItem> run(int number, Map<String, JsonElement> fields) {
-    String key = text(fields, "Key");
-    long index =
-        KvWrites.number(Optional.of(text(fields, "Index")).filter(it -> !it.isEmpty())).orElse(0);
-    long flags =
-        KvWrites.number(Optional.of(text(fields, "Flags")).filter(it -> !it.isEmpty())).orElse(0);
-    ByteString value = value(fields);
-    String session = text(fields, "Session");
-    switch (text(fields, "Verb")) {
-      case "set" -> writes.set(key, value, flags);
-      case "cas" -> {
-        require(
-            writes.hasModifyIndex(key, index),
-            number,
-            "failed to set key \"%s\", index is stale",
-            key);
-        writes.set(key, value, flags);
-      }
-      case "lock" -> {
-        KvWrites.Lock lock = writes.lock(key, value, flags, session);
-        if (lock != KvWrites.Lock.HELD) {
-          throw new Failed(
-              number,
-              "failed to lock key \"%s\", lock is already held".formatted(key),
-              lock == KvWrites.Lock.ORPHANED ? key : null);
+      switch (operations.get(i)) {
+        case OnKey operation -> run(i, operation);
+        case Lookup(String kind, String what, Optional<JsonElement> found) -> {
+          found.ifPresent(json -> results.add(revision -> result(kind, json)));
+          resultBytes += found.map(json -> json.toString().length()).orElse(0);
+          require(found.isPresent(), i, "%s doesn't exist", what);
         }
       }
+      KvJson.requireAnswerSize(resultBytes);
+    }
+    if (!failures.isEmpty()) {
+      throw new Failed(failures);
+    }
+    return revision -> results.stream().map(result -> result.apply(revision)).toList();
+  }
+
+  private void run(int number, OnKey operation) {
+    String key = operation.key();
+    if (key.isEmpty() && !operation.verb().endsWith("-tree")) {
+      failures.add(new Failure(number, "Must provide key", Optional.empty()));
+      return;
+    }
+    if (operation.isWrite()) {
+      write(number, operation);
+    } else {
+      read(number, operation);
+    }
+  }
+
+  private void read(int number, OnKey operation) {
+    String key = operation.key();
+    if (operation.verb().equals("get-tree")) {
+      writes.withPrefix(key).forEach(this::report);
+      return;
+    }
+    Optional<KvItem> item = writes.find(key);
+    switch (operation.verb()) {
+      case "get" -> {
+        require(item.isPresent(), number, "key \"%s\" doesn't exist", key);
+        item.ifPresent(this::report);
+      }
+      case "get-or-empty" -> report(item.orElseGet(() -> KvItem.missing(key)));
+      case "check-index" -> {
+        boolean holds = item.filter(it -> it.modifyIndex() == operation.index()).isPresent();
+        require(holds, number, "failed index check for key \"%s\"", key);
+        reportWithoutValue(key);
+      }
+      case "check-session" -> {
+        boolean holds = item.flatMap(KvItem::session).equals(Optional.of(operation.session()));
+        require(holds, number, "failed session check for key \"%s\"", key);
+        reportWithoutValue(key);
+      }
+      case "check-not-exists" -> require(item.isEmpty(), number, "key \"%s\" exists", key);
+      default -> require(false, number, "unknown KV verb \"%s\"", operation.verb());
+    }
+  }
+
+  private void write(int number, OnKey operation) {
+    String key = operation.key();
+    switch (operation.verb()) {
+      case "set" -> writes.set(key, operation.value(), operation.flags());
+      case "cas" -> {
+        boolean isCurrent = writes.hasModifyIndex(key, operation.index());
+        require(isCurrent, number, "failed to set key \"%s\", index is stale", key);
+        if (isCurrent) {
+          writes.set(key, operation.value(), operation.flags());
+        }
+      }
+      case "lock" -> lock(number, operation);
       case "unlock" ->
           require(
-              writes.unlock(key, value, flags, session),
+              writes.unlock(key, operation.value(), operation.flags(), operation.session()),
               number,
               "failed to unlock key \"%s\", lock isn't held, or is held by another session",
               key);
-      case "get" -> {
-        Optional<KvItem> item = writes.find(key);
-        require(item.isPresent(), number, "key \"%s\" doesn't exist", key);
-        return item.stream().toList();
-      }
-      case "get-tree" -> {
-        return writes.withPrefix(key);
-      }
-      case "check-index" ->
-          require(
-              index != 0 && writes.hasModifyIndex(key, index),
-              number,
-              "key \"%s\" has a different modify index",
-              key);
-      case "check-session" ->
-          require(
-              writes.find(key).flatMap(KvItem::session).filter(session::equals).isPresent(),
-              number,
-              "failed session check for key \"%s\"",
-              key);
-      case "check-not-exists" ->
-          require(writes.find(key).isEmpty(), number, "key \"%s\" exists", key);
-      case "delete" -> writes.delete(key);
+      case "delete" -> writes.delete(key, OptionalLong.empty());
       case "delete-tree" -> writes.deletePrefix(key);
-      case "delete-cas" -> {
-        require(
-            writes.hasModifyIndex(key, index),
-            number,
-            "failed to delete key \"%s\", index is stale",
-            key);
-        writes.delete(key);
-      }
-      default -> throw new Failed(number, "unknown KV verb \"%s\"".formatted(text(fields, "Verb")));
+      case "delete-cas" ->
+          require(
+              writes.delete(key, OptionalLong.of(operation.index())),
+              number,
+              "failed to delete key \"%s\", index is stale",
+              key);
+      default -> throw new IllegalArgumentException("not a write: " + operation.verb());
     }
-    // Deleted keys are not in the result.
-    return writes.find(key).map(KvItem::withoutValue).stream().toList();
+    reportWithoutValue(key); // a deleted key is not reported
   }
 
-  private static void require(boolean condition, int number, String why, String key) {
+  private void lock(int number, OnKey operation) {
+    String key = operation.key();
+    switch (writes.lock(key, operation.value(), operation.flags(), operation.session())) {
+      case HELD -> {}
+      case REFUSED ->
+          require(false, number, "failed to lock key \"%s\", lock is already held", key);
+      case ORPHANED ->
+          failures.add(
+              new Failure(
+                  number,
+                  "failed to lock key \"%s\" due to lock delay".formatted(key),
+                  Optional.of(key)));
+      case NO_SESSION -> require(false, number, "%s", KvSession.invalid(operation.session()));
+    }
+  }
+
+  private void reportWithoutValue(String key) {
+    writes.find(key).map(KvItem::withoutValue).ifPresent(this::report);
+  }
+
+  private void report(KvItem item) {
+    resultBytes += item.value().bytes();
+    results.add(revision -> result("KV", item.withCommitRevision(revision).json()));
+  }
+
+  private static JsonObject result(String kind, JsonElement value) {
+    var result = new JsonObject();
+    result.add(kind, value);
+    return result;
+  }
+
+  private void require(boolean condition, int number, String why, String subject) {
     if (!condition) {
-      throw new Failed(number, why.formatted(key));
+      failures.add(new Failure(number, why.formatted(subject), Optional.empty()));
     }
   }
 }

@@ -3,14 +3,15 @@ package dev.rollcall.server.gateway.consul;
 import com.google.protobuf.ByteString;
 import dev.rollcall.server.keys.KeyTransaction;
 import dev.rollcall.store.kv.KeyEntry;
+import dev.rollcall.store.kv.KeyOrder;
+import dev.rollcall.store.kv.KeyRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Consul's operations on keys, within one attempt of a transaction. Not thread-safe. */
 final class KvWrites {
-  private static final List<String> PARTS = List.of(KvItem.VALUE, KvItem.STATE, KvItem.LOCK);
-
   private final KeyTransaction attempt;
 
   /** The result of an attempt to acquire a lock. */
@@ -20,7 +21,9 @@ final class KvWrites {
     /** Another session holds it, or the lock-delay is not over. */
     REFUSED,
     /** The holder's session has ended, and the lock-delay has to be started. */
-    ORPHANED
+    ORPHANED,
+    /** The session does not exist. */
+    NO_SESSION
   }
 
   KvWrites(KeyTransaction attempt) {
@@ -39,14 +42,25 @@ final class KvWrites {
    * at the commit.
    */
   List<KvItem> withPrefix(String prefix) {
-    return KvItem.withPrefix(attempt.view(), prefix).stream()
-        .flatMap(item -> find(item.key()).stream())
+    var selection = new KvSelection(KvItem.VALUE + prefix, true);
+    return Stream.concat(
+            selection.entries(attempt.view()).stream(),
+            attempt.written().values().stream().flatMap(Optional::stream))
+        .filter(entry -> selection.contains(entry.key()))
+        .map(KvItem::key)
+        .distinct()
+        .sorted(KeyOrder.INSTANCE)
+        .flatMap(key -> find(key).stream())
         .toList();
   }
 
-  /** Returns the flags and the lock state of a key. */
-  KvState state(String key) {
+  private KvState state(String key) {
     return KvState.of(attempt.dependOn(KvItem.STATE + key));
+  }
+
+  /** Returns the state of a lock that has ended with its session; else {@link KvState#NONE}. */
+  KvState orphanedState(String key) {
+    return attempt.dependOn(KvItem.LOCK + key).isEmpty() ? state(key) : KvState.NONE;
   }
 
   /** Returns whether a key has this modify index; 0 stands for a key that does not exist. */
@@ -67,22 +81,14 @@ final class KvWrites {
     }
   }
 
-  /**
-   * Returns a session.
-   *
-   * @throws dev.rollcall.server.gateway.http.HttpRefusal if there is none, with Consul's text,
-   *     which clients compare
-   */
-  private KvSession session(String id) {
-    return attempt
-        .dependOn(KvSession.PREFIX + id)
-        .flatMap(KvSession::of)
-        .orElseThrow(() -> ConsulQuery.refusal(500, "invalid session \"%s\"".formatted(id)));
-  }
-
   /** Acquires the lock of a key for a session, and sets the value if that succeeds. */
   Lock lock(String key, ByteString value, long flags, String sessionId) {
-    KvSession session = session(sessionId);
+    Optional<KvSession> found =
+        attempt.dependOn(KvSession.PREFIX + sessionId).flatMap(KvSession::of);
+    if (found.isEmpty()) {
+      return Lock.NO_SESSION;
+    }
+    KvSession session = found.get();
     Optional<String> holder =
         attempt.dependOn(KvItem.LOCK + key).map(entry -> entry.value().toStringUtf8());
     KvState state = state(key);
@@ -99,7 +105,8 @@ final class KvWrites {
       attempt.put(KvItem.LOCK + key, ByteString.copyFromUtf8(sessionId), session.leaseId());
       put(key, state.lockedBy(session));
     }
-    attempt.put(KvItem.VALUE + key, value, session.deletesKeys() ? session.leaseId() : 0);
+    attempt.put(
+        KvItem.VALUE + key, value, session.settings().deletesKeys() ? session.leaseId() : 0);
     put(key, state(key).withFlags(flags));
     return Lock.HELD;
   }
@@ -111,7 +118,7 @@ final class KvWrites {
    * @param orphaned the lock state at the end of the holder's session
    */
   void delay(String key, KvState orphaned, long leaseId) {
-    if (state(key).equals(orphaned)) {
+    if (orphanedState(key).equals(orphaned)) {
       attempt.put(KvItem.DELAY + key, ByteString.EMPTY, leaseId);
       put(key, orphaned.released());
     }
@@ -135,30 +142,37 @@ final class KvWrites {
     return isHeld;
   }
 
-  /** Deletes a key with its flags and its lock. */
-  void delete(String key) {
-    for (String part : PARTS) {
+  /**
+   * Deletes a key with its flags and its lock. Returns false and changes nothing if the key exists
+   * with another modify index than the expected one.
+   */
+  boolean delete(String key, OptionalLong expectedIndex) {
+    if (expectedIndex.isPresent()
+        && find(key).filter(item -> item.modifyIndex() != expectedIndex.getAsLong()).isPresent()) {
+      return false;
+    }
+    for (String part : KvItem.PARTS) {
       if (attempt.dependOn(part + key).isPresent()) {
         attempt.delete(part + key);
       }
     }
+    return true;
   }
 
   /** Deletes all keys with a prefix, with their flags and locks. */
   void deletePrefix(String prefix) {
-    for (String part : PARTS) {
+    for (String part : KvItem.PARTS) {
       attempt.deleteAll(part + prefix);
     }
   }
 
-  /** Parses the unsigned number in a parameter or a field. */
-  static OptionalLong number(Optional<String> text) {
-    try {
-      return text.isEmpty()
-          ? OptionalLong.empty()
-          : OptionalLong.of(Long.parseUnsignedLong(text.get()));
-    } catch (NumberFormatException e) {
-      throw ConsulQuery.refusal(400, "'%s' is not a number".formatted(text.get()));
+  /** Returns a value of a request; refuses one that is too large, with Consul's status. */
+  static ByteString value(byte[] bytes) {
+    if (bytes.length > KeyRules.VALUE_BYTES_MAX) {
+      throw ConsulQuery.refusal(
+          413,
+          "a value has at most %d bytes, not %d".formatted(KeyRules.VALUE_BYTES_MAX, bytes.length));
     }
+    return ByteString.copyFrom(bytes);
   }
 }

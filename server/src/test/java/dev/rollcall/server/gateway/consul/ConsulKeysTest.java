@@ -12,9 +12,12 @@ import dev.rollcall.v1.KeysGrpc;
 import dev.rollcall.v1.PutKeyRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -190,6 +193,158 @@ class ConsulKeysTest {
     HttpResponse<String> response = waiting.get(20, TimeUnit.SECONDS);
     assertThat(response.body()).contains("watched/b");
     assertThat(index(response)).isGreaterThan(lastIndex);
+  }
+
+  private long indexOf(String target) {
+    return index(node.get("/v1/" + target));
+  }
+
+  /** Spring Cloud Consul rebuilds its beans for each new index. */
+  @Test
+  void indexChangesOnlyWithTheSelectedKeys() {
+    long never = indexOf("kv/app/a");
+    put("kv/app/a", "1");
+    assertThat(indexOf("kv/app/a")).isGreaterThan(never);
+    put("kv/app/b", "2");
+    var targets = List.of("kv/app/a", "kv/app/?recurse", "kv/app/?keys", "kv/no", "session/list");
+    List<Long> before = targets.stream().map(this::indexOf).toList();
+    assertThat(before.getFirst()).isEqualTo(get("app/a").get("ModifyIndex").getAsLong());
+
+    put("kv/other", "3");
+    node.send("DELETE", "/v1/kv/other", "");
+    try (var client = new TestClient(server.clientAddress())) {
+      client.register("orders", "o-1", 60_000);
+    }
+
+    assertThat(targets.stream().map(this::indexOf)).isEqualTo(before);
+    assertThat(indexOf("kv/app/?recurse&wait=10ms&index=" + before.get(1)))
+        .isEqualTo(before.get(1));
+  }
+
+  @Test
+  void deletionRaisesTheIndexAlsoAfterARestart() {
+    put("kv/app/a", "1");
+    put("kv/app/b", "2");
+    long before = indexOf("kv/app/?recurse");
+    node.send("DELETE", "/v1/kv/app/a", "");
+    long after = indexOf("kv/app/?recurse&index=" + before);
+    assertThat(after).isGreaterThan(before);
+    put("kv/other", "3");
+
+    stop();
+    start();
+
+    assertThat(indexOf("kv/app/?recurse")).isEqualTo(after);
+    assertThat(indexOf("kv/app/a")).isEqualTo(after);
+  }
+
+  @Test
+  void endOfASessionRaisesTheIndexOfItsLocksAndOfTheSessions() {
+    String session = session("{}");
+    put("kv/lock?acquire=" + session, "");
+    long lock = indexOf("kv/lock");
+    long sessions = indexOf("session/list");
+
+    put("session/destroy/" + session, "");
+
+    assertThat(indexOf("kv/lock?index=" + lock)).isGreaterThan(lock);
+    assertThat(indexOf("session/list?index=" + sessions)).isGreaterThan(sessions);
+  }
+
+  @Test
+  void blockingQueryForSessionsWaits() throws Exception {
+    long seen = indexOf("session/list");
+    var waiting = CompletableFuture.supplyAsync(() -> node.get("/v1/session/list?index=" + seen));
+    put("kv/other", "2");
+    Assertions.assertThatThrownBy(() -> waiting.get(300, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+
+    String session = session("{}");
+
+    HttpResponse<String> response = waiting.get(20, TimeUnit.SECONDS);
+    assertThat(response.body()).contains(session);
+    assertThat(response.headers().firstValue("X-Consul-KnownLeader")).contains("true");
+  }
+
+  @Test
+  void indexOfAForgottenDeletionIsKeptButNotOneFromBeforeARestore() {
+    put("kv/a", "1");
+    put("kv/other", "2");
+    long later = indexOf("kv/other");
+
+    assertThat(indexOf("kv/a?wait=10ms&index=" + later)).isEqualTo(later);
+    assertThat(indexOf("kv/a?index=999999")).isEqualTo(indexOf("kv/a"));
+  }
+
+  @Test
+  void unusualRequestsAreAnsweredAsByConsul() {
+    assertThat(node.get("/v1/kv/?keys").body()).isEqualTo("[]");
+    assertThat(node.send("DELETE", "/v1/kv/none?cas=5", "").body()).isEqualTo("true");
+    put("kv/t/a", "1");
+    assertThat(node.get("/v1/kv/t/?recurse&raw").body()).startsWith("[{");
+    assertThat(put("kv/?recurse", "")).isEqualTo("Missing key name");
+    assertThat(put("kv/t/a?cas=0&release=x", "")).startsWith("Conflicting flags");
+    assertThat(node.send("PUT", "/v1/kv/big", "x".repeat((512 << 10) + 1)).statusCode())
+        .isEqualTo(413);
+    assertThat(node.get("/v1/session/info/").statusCode()).isEqualTo(400);
+  }
+
+  private static String operation(String verb, String key, String session) {
+    return "{\"KV\":{\"Verb\":\"%s\",\"Key\":\"%s\",\"Flags\":1,\"Session\":\"%s\"}}"
+        .formatted(verb, key, session);
+  }
+
+  private HttpResponse<String> transact(String... operations) {
+    return node.send("PUT", "/v1/txn", "[" + String.join(",", operations) + "]");
+  }
+
+  private HttpResponse<String> transact(int count, String verb, String session) {
+    return transact(
+        IntStream.range(0, count)
+            .mapToObj(i -> operation(verb, "k" + i, session))
+            .collect(Collectors.joining(",")));
+  }
+
+  @Test
+  void transactionHas128OperationsOfAnyKind() {
+    String session = session("{}");
+    for (String verb : List.of("get-or-empty", "set", "lock", "unlock", "get", "delete")) {
+      assertThat(transact(128, verb, session).statusCode()).as(verb).isEqualTo(200);
+    }
+    assertThat(transact(129, "get-or-empty", "").statusCode()).isEqualTo(413);
+  }
+
+  @Test
+  void readsOfATransactionSeeOnlyItsEarlierWrites() {
+    var results =
+        JsonParser.parseString(
+                transact(
+                        operation("get-or-empty", "t/a", ""),
+                        operation("set", "t/a", ""),
+                        operation("get-tree", "t/", ""))
+                    .body())
+            .getAsJsonObject()
+            .getAsJsonArray("Results");
+
+    long written = get("t/a").get("ModifyIndex").getAsLong();
+    assertThat(results)
+        .extracting(it -> it.getAsJsonObject().getAsJsonObject("KV").get("ModifyIndex").getAsLong())
+        .containsExactly(0L, written, written);
+  }
+
+  @Test
+  void transactionReportsAllFailedOperations() {
+    HttpResponse<String> response =
+        transact(
+            operation("set", "a", ""),
+            operation("lock", "b", "8b081cb9-31c7-0748-f816-99c4bdcb1391"),
+            operation("set", "", ""));
+
+    assertThat(response.statusCode()).isEqualTo(409);
+    assertThat(response.body())
+        .contains("\"OpIndex\":1,\"What\":\"invalid session", "\"OpIndex\":2,\"What\":\"Must");
+    assertThat(node.get("/v1/kv/a").statusCode()).isEqualTo(404);
+    assertThat(transact(operation("get", "a", "")).body()).contains("\"KnownLeader\":true");
   }
 
   @Test

@@ -26,8 +26,7 @@ class ConsulThreeNodesTest {
         var renewal =
             CompletableFuture.supplyAsync(
                 () -> follower.send("PUT", "/v1/session/renew/" + session, ""));
-        // After the leader has renewed the lease, the follower either responds or waits for a read.
-        Scrape.await(behind, "rollcall_forwarded_total", 1);
+        // The follower either responds or waits for a read.
         while (!renewal.isDone() && Scrape.value(behind, "rollcall_requests_open") == 0) {
           Thread.onSpinWait();
         }
