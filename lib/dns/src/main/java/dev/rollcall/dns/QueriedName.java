@@ -12,14 +12,16 @@ import java.util.Optional;
  * @param namespace empty for the default namespace
  */
 record QueriedName(Kind kind, List<String> labels, String namespace) {
-  private static final String DATACENTER = "dc1";
+  static final String DATACENTER = "dc1";
 
   /** The kinds of names. */
   enum Kind {
-    /** {@code [TAG.]NAME.service}, or {@code _NAME._TAG.service}. */
+    /** {@code [TAG.]NAME.service}, or {@code _NAME._TAG[.service]}. */
     SERVICE,
-    /** {@code ADDRESS.node}. */
+    /** {@code HOST.node}, or {@code ADDRESS.node}. */
     NODE,
+    /** {@code NAME.query}: a prepared query. */
+    QUERY,
     /** {@code HEXADECIMAL.addr}. */
     ADDR
   }
@@ -34,13 +36,22 @@ record QueriedName(Kind kind, List<String> labels, String namespace) {
         return Optional.of(new QueriedName(kind.get(), all.subList(0, i), namespace.get()));
       }
     }
-    return Optional.empty();
+    return all.size() >= 2 && isRfc2782(all.subList(0, 2))
+        ? namespace(all.subList(2, all.size()))
+            .map(namespace -> new QueriedName(Kind.SERVICE, all.subList(0, 2), namespace))
+        : Optional.empty();
+  }
+
+  /** Returns whether labels have the form {@code _NAME._TAG}. */
+  static boolean isRfc2782(List<String> labels) {
+    return labels.size() == 2 && labels.stream().allMatch(label -> label.startsWith("_"));
   }
 
   private static Optional<Kind> kind(String label) {
     return switch (label) {
       case "service" -> Optional.of(Kind.SERVICE);
       case "node" -> Optional.of(Kind.NODE);
+      case "query" -> Optional.of(Kind.QUERY);
       case "addr" -> Optional.of(Kind.ADDR);
       default -> Optional.empty();
     };

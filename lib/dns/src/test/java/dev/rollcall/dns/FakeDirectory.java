@@ -1,5 +1,6 @@
 package dev.rollcall.dns;
 
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,8 @@ import java.util.Optional;
 final class FakeDirectory implements Directory {
   final Map<String, List<Instance>> instances = new HashMap<>();
   final Map<String, String> zones = new HashMap<>();
+  final Map<String, QueryResult> queries = new HashMap<>();
+  final Map<InetAddress, Names> names = new HashMap<>();
   boolean isUnavailable;
 
   static Instance up(String host, int port, String... tags) {
@@ -17,7 +20,7 @@ final class FakeDirectory implements Directory {
   }
 
   @Override
-  public Optional<List<Instance>> service(String namespace, String name) {
+  public Optional<List<Instance>> service(String namespace, String name, boolean needsNodes) {
     if (isUnavailable) {
       throw new IllegalStateException("no data yet");
     }
@@ -25,15 +28,28 @@ final class FakeDirectory implements Directory {
   }
 
   @Override
-  public List<String> servicesAt(String address) {
-    return instances.entrySet().stream()
-        .filter(entry -> entry.getValue().stream().anyMatch(it -> it.host().equals(address)))
-        .map(entry -> entry.getKey().substring(1) + ".service")
-        .toList();
+  public Optional<QueryResult> query(String name) {
+    return Optional.ofNullable(queries.get(name));
   }
 
   @Override
-  public String zoneOf(String address) {
-    return zones.getOrDefault(address, "");
+  public Optional<Host> host(String name) {
+    return Optional.of(self()).filter(host -> host.name().equals(name));
+  }
+
+  @Override
+  public Host self() {
+    return new Host("host1", "10.0.0.5", Map.of("zone", "z1"));
+  }
+
+  @Override
+  public Names namesAt(InetAddress address) {
+    return names.getOrDefault(address, Names.NONE);
+  }
+
+  @Override
+  public Client client(InetAddress address) {
+    String text = address.getHostAddress();
+    return new Client(text, zones.getOrDefault(text, ""));
   }
 }

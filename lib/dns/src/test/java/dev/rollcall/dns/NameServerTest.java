@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +23,7 @@ class NameServerTest {
   private final FakeDirectory directory = new FakeDirectory();
   private final QueryHandler handler =
       new QueryHandler(
-          directory, List.of("consul"), /* seconds= */ () -> 1, /* random= */ () -> 0.5);
+          directory, QueryHandler.UDP_BYTES_MAX, /* seconds= */ () -> 1, /* random= */ () -> 0.5);
   private NameServer server;
 
   @BeforeEach

@@ -2,13 +2,16 @@ package dev.rollcall.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.dns.Directory.Names;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,15 +26,23 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 
 /** Tests the responses to single DNS messages. */
 class QueryHandlerTest {
   private final FakeDirectory directory = new FakeDirectory();
   private final Random random = new Random(7);
-  private final QueryHandler handler =
-      new QueryHandler(
-          directory, List.of("rollcall", "consul"), /* seconds= */ () -> 42, random::nextDouble);
+  private QueryHandler handler = handler(QueryHandler.UDP_BYTES_MAX);
+  private InetAddress client = address("10.0.0.7");
+
+  private QueryHandler handler(int udpBytesMax) {
+    return new QueryHandler(directory, udpBytesMax, /* seconds= */ () -> 42, random::nextDouble);
+  }
+
+  private static InetAddress address(String text) {
+    return Addresses.parse(text).orElseThrow();
+  }
 
   @BeforeEach
   void fill() {
@@ -54,7 +65,6 @@ class QueryHandlerTest {
 
   private Message query(Message query, boolean isTcp) {
     try {
-      var client = InetAddress.getByName("10.0.0.7");
       return new Message(handler.respond(query.toWire(), client, isTcp).orElseThrow());
     } catch (IOException e) {
       throw new AssertionError(e);
@@ -128,7 +138,7 @@ class QueryHandlerTest {
   @Test
   void knownNameWithoutRecordsOfTheTypeIsNotNxdomain() {
     for (Message response :
-        List.of(query("web.service.consul.", Type.AAAA), query("down.service.consul.", Type.A))) {
+        List.of(query("web.service.consul.", Type.AAAA), query("down.service.rollcall.", Type.A))) {
       assertThat(response.getRcode()).isEqualTo(Rcode.NOERROR);
       assertThat(data(response)).isEmpty();
       assertThat(response.getSection(Section.AUTHORITY).getFirst().getType()).isEqualTo(Type.SOA);
@@ -164,10 +174,108 @@ class QueryHandlerTest {
   }
 
   @Test
-  void reverseLookupReturnsTheServicesOfAnAddress() {
+  void reverseLookupReturnsNamesInTheDomainOfTheirClients() {
+    var host = Optional.of("host1");
+    directory.names.put(address("10.0.0.1"), new Names(host, List.of(), List.of("web")));
+    directory.names.put(address("10.0.0.2"), new Names(host, List.of("shop"), List.of()));
+    directory.names.put(address("::1"), new Names(Optional.empty(), List.of("six"), List.of()));
+
     assertThat(data(query("1.0.0.10.in-addr.arpa.", Type.PTR)))
         .containsExactly("web.service.rollcall.");
-    assertThat(query("9.9.9.9.in-addr.arpa.", Type.PTR).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+    assertThat(data(query("2.0.0.10.in-addr.arpa.", Type.PTR)))
+        .containsExactly("host1.node.dc1.consul.");
+    assertThat(data(query("1." + "0.".repeat(31) + "ip6.arpa.", Type.PTR)))
+        .containsExactly("six.service.dc1.consul.");
+    assertThat(query("9.9.9.9.in-addr.arpa.", Type.PTR).getRcode()).isEqualTo(Rcode.SERVFAIL);
+  }
+
+  @Test
+  void nameWithoutUsableInstancesDoesNotExistForConsul() {
+    for (String name : List.of("down.service.", "none.web.service.", "_web._udp.service.")) {
+      assertThat(query(name + "consul.", Type.SRV).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
+      assertThat(query(name + "rollcall.", Type.SRV).getRcode()).as(name).isEqualTo(Rcode.NOERROR);
+    }
+  }
+
+  @Test
+  void shortNamesOfRfc2782AndTagsWithDotsAreFound() {
+    directory.instances.put("/api", List.of(FakeDirectory.up("10.0.0.1", 80, "v1.2.3")));
+
+    assertThat(data(query("_web._tcp.consul.", Type.SRV))).hasSize(2);
+    assertThat(data(query("_web._blue.dc1.consul.", Type.SRV))).hasSize(1);
+    assertThat(data(query("v1.2.3.api.service.consul.", Type.A))).containsExactly("10.0.0.1");
+  }
+
+  @Test
+  void domainHasANameServer() {
+    assertThat(data(query("rollcall.", Type.NS))).containsExactly("host1.node.rollcall.");
+    Message response = query("web.service.consul.", Type.SOA);
+
+    assertThat(data(response)).singleElement().asString().startsWith("ns.consul. ");
+    assertThat(response.getSection(Section.AUTHORITY).getFirst().rdataToString())
+        .isEqualTo("host1.node.dc1.consul.");
+    assertThat(response.getSection(Section.ADDITIONAL).getFirst().rdataToString())
+        .isEqualTo("10.0.0.5");
+  }
+
+  @Test
+  void hostIsFoundByItsNameAndIsTheTargetOfItsServices() {
+    directory.instances.put("/local", List.of(FakeDirectory.up("10.0.0.5", 80).withNode("host1")));
+
+    assertThat(data(query("local.service.consul.", Type.SRV)))
+        .containsExactly("1 25600 80 host1.node.dc1.consul.");
+    assertThat(data(query("HOST1.node.dc1.consul.", Type.A))).containsExactly("10.0.0.5");
+    assertThat(data(query("host1.node.consul.", Type.TXT))).containsExactly("zone=z1");
+    assertThat(data(query("10.0.0.9.node.consul.", Type.A))).containsExactly("10.0.0.9");
+    assertThat(query("host1.node.consul.", Type.AAAA).getRcode()).isEqualTo(Rcode.NOERROR);
+    assertThat(query("host2.node.consul.", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+  }
+
+  @Test
+  void preparedQueryHasItsOwnTtl() {
+    directory.queries.put(
+        "geo", new Directory.QueryResult(List.of(FakeDirectory.up("10.0.0.1", 80)), 10));
+
+    assertThat(query("geo.query.consul.", Type.A).getSection(Section.ANSWER))
+        .singleElement()
+        .returns(10L, Record::getTTL);
+    assertThat(query("none.query.consul.", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+  }
+
+  /** Returns HAProxy's query for a service of 60 instances. */
+  private Message queryOfHaproxy() {
+    directory.instances.put(
+        "/hp", IntStream.range(0, 60).mapToObj(i -> FakeDirectory.up("10.1.0." + i, 80)).toList());
+    var question = Record.newRecord(name("_hp._tcp.service.consul."), Type.SRV, DClass.IN);
+    var query = Message.newQuery(question);
+    query.addRecord(new OPTRecord(8_192, 0, 0), Section.ADDITIONAL);
+    return query;
+  }
+
+  @Test
+  void udpResponseIsAsLongAsTheClientAccepts() {
+    Message response = query(queryOfHaproxy(), false);
+
+    assertThat(data(response)).hasSize(60);
+    assertThat(response.getHeader().getFlag(Flags.TC)).isFalse();
+  }
+
+  @Test
+  void truncatedResponseHasTheSameInstancesForTheSameClient() {
+    handler = handler(1_232);
+    Message first = query(queryOfHaproxy(), false);
+    assertThat(first.numBytes()).isLessThanOrEqualTo(1_232);
+    assertThat(first.getHeader().getFlag(Flags.TC)).isTrue();
+    assertThat(data(query(queryOfHaproxy(), false)))
+        .containsExactlyInAnyOrderElementsOf(data(first))
+        .isNotEqualTo(data(first));
+
+    var ofAllClients = new HashSet<String>();
+    for (int i = 0; i < 20; i++) {
+      client = address("10.9.0." + i);
+      ofAllClients.addAll(data(query(queryOfHaproxy(), false)));
+    }
+    assertThat(ofAllClients).hasSize(60);
   }
 
   @Test
@@ -269,6 +377,16 @@ class QueryHandlerTest {
   }
 
   @Test
+  void backslashInATagIsNoEscape() {
+    directory.instances.put("/tagged", List.of(FakeDirectory.up("10.0.0.1", 80, "a\\9")));
+
+    var text =
+        (TXTRecord) query("tagged.service.consul.", Type.TXT).getSection(Section.ANSWER).getFirst();
+
+    assertThat(text.getStringsAsByteArrays()).containsExactly(new byte[] {'a', '\\', '9'});
+  }
+
+  @Test
   void zoneOfTheClientComesFirstAndWeightsApply() {
     directory.zones.put("10.0.0.7", "z1");
     directory.instances.put(
@@ -289,7 +407,6 @@ class QueryHandlerTest {
 
   @Test
   void invalidQuestionGetsAnErrorOrNoAnswer() throws IOException {
-    var client = InetAddress.getByName("10.0.0.7");
     var query = Message.newQuery(Record.newRecord(name("web.service.consul."), Type.A, DClass.IN));
     byte[] truncated = Arrays.copyOf(query.toWire(), 20);
 

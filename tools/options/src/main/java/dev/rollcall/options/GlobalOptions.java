@@ -228,7 +228,17 @@ public final class GlobalOptions {
 
   /** Creates a client with further settings, without checking its endpoints. */
   public RegistryClient connectUnchecked(UnaryOperator<RegistryClientBuilder> settings) {
-    return connectUnchecked(settings, option(tokenFile, "token-file").map(Path::of));
+    return connectUnchecked(settings, tokenFile());
+  }
+
+  /** Returns the file with the token, if one is set. */
+  public Optional<Path> tokenFile() {
+    return option(tokenFile, "token-file").map(Path::of);
+  }
+
+  /** Returns whether a token may be sent to other machines without TLS. */
+  public boolean allowsPlainTextToken() {
+    return isPlainTextToken || isEnabled("plain-text-token");
   }
 
   /** Returns whether a token is set. */
@@ -252,7 +262,7 @@ public final class GlobalOptions {
     try {
       tlsFiles().map(GlobalOptions::tls).ifPresent(builder::tls);
       shown.ifPresent(builder::tokenFile);
-      builder.plainTextToken(isPlainTextToken || isEnabled("plain-text-token"));
+      builder.plainTextToken(allowsPlainTextToken());
       return builder.zone(zone()).namespace(namespace()).callTimeout(timeout).build();
     } catch (IllegalArgumentException e) {
       throw new InvalidRequest(Reason.INVALID_REQUEST, String.valueOf(e.getMessage()));

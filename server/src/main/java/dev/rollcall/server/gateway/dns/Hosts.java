@@ -1,91 +1,125 @@
 package dev.rollcall.server.gateway.dns;
 
+import dev.rollcall.dns.Addresses;
+import dev.rollcall.dns.Directory.Names;
 import dev.rollcall.raft.driver.Clock;
 import dev.rollcall.server.request.ReadView;
 import dev.rollcall.server.request.Refused;
+import dev.rollcall.store.catalog.Catalog;
+import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.ServiceKey;
 import dev.rollcall.store.instance.ServiceSummary;
+import dev.rollcall.v1.Host;
+import dev.rollcall.wire.ConsulMetadata;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The availability zone and the services of each host, collected from all instances. They are
- * collected again on the first query after a change, but at most every ten seconds. Thread-safe.
+ * The availability zone and the names of each address, collected from all hosts and instances. They
+ * are collected again on the first query after a change, but at most every ten seconds.
+ * Thread-safe.
  */
 final class Hosts {
   private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final int PAGE_SERVICES = 1_000;
-  private static final Host UNKNOWN = new Host("", List.of());
 
   private final Supplier<ReadView> views;
   private final Clock clock;
-  private Map<String, Host> hosts = Map.of(); // guarded by this
+  private Map<InetAddress, Entry> entries = Map.of(); // guarded by this
   private long revision; // guarded by this
   private long collectedNanos; // guarded by this
 
-  /**
-   * A host.
-   *
-   * @param services names of the services on the host, as in DNS queries: {@code NAME.service}
-   */
-  record Host(String zone, List<String> services) {}
+  /** All that is known of an address. Not changed after the collection. */
+  private static final class Entry {
+    final Set<String> consulServices = new TreeSet<>();
+    final Set<String> otherServices = new TreeSet<>();
+    Optional<String> host = Optional.empty();
+    String zone = "";
+  }
 
   Hosts(Supplier<ReadView> views, Clock clock) {
     this.views = views;
     this.clock = clock;
   }
 
-  /**
-   * Returns the host with this address. If it has no instances, the result has no zone and no
-   * services.
-   */
-  Host withAddress(String address) {
-    return current().getOrDefault(address, UNKNOWN);
+  /** Returns the zone of the instances at an address; empty if there are none. */
+  String zone(InetAddress address) {
+    Entry entry = current().get(address);
+    return entry == null ? "" : entry.zone;
   }
 
-  private synchronized Map<String, Host> current() {
+  Names names(InetAddress address) {
+    Entry entry = current().get(address);
+    return entry == null
+        ? Names.NONE
+        : new Names(
+            entry.host, List.copyOf(entry.consulServices), List.copyOf(entry.otherServices));
+  }
+
+  private synchronized Map<InetAddress, Entry> current() {
     long now = clock.nanoTime();
-    ReadView view = views.get();
-    long changed = view.servicesRevision();
-    boolean isOld = revision == 0 || now - collectedNanos > REFRESH_NANOS;
-    if (isOld && changed != revision) {
-      revision = changed;
-      collectedNanos = now;
-      hosts = collect(view);
+    if (revision == 0 || now - collectedNanos > REFRESH_NANOS) {
+      ReadView view = views.get();
+      long changed =
+          Math.max(view.servicesRevision(), view.catalog().changedAt(ServiceKey.DEFAULT_NAMESPACE));
+      if (changed != revision) {
+        revision = changed;
+        collectedNanos = now;
+        entries = collect(view);
+      }
     }
-    return hosts;
+    return entries;
   }
 
-  private static Map<String, Host> collect(ReadView view) {
-    var zones = new HashMap<String, String>();
-    var services = new HashMap<String, TreeSet<String>>();
+  private static Map<InetAddress, Entry> collect(ReadView view) {
+    var entries = new HashMap<InetAddress, Entry>();
+    Catalog catalog = view.catalog();
+    var hostsOfLeases = new HashMap<Long, Optional<Host>>();
     try {
       var after = Optional.<String>empty();
       List<ServiceSummary> page;
       do {
         page = view.services(ServiceKey.DEFAULT_NAMESPACE, "", after, PAGE_SERVICES);
         for (ServiceSummary summary : page) {
-          after = Optional.of(summary.service().foldedName());
-          for (var registered : view.service(summary.service()).instances()) {
-            String host = registered.instance().mainEndpoint().host();
-            zones.put(host, registered.instance().locality().zone());
-            services
-                .computeIfAbsent(host, key -> new TreeSet<>())
-                .add(summary.service().foldedName() + ".service");
+          String name = summary.service().foldedName();
+          after = Optional.of(name);
+          for (RegisteredInstance registered : view.service(summary.service()).instances()) {
+            var instance = registered.instance();
+            boolean isConsul =
+                instance.metadata().containsKey(ConsulMetadata.KEY)
+                    || hostsOfLeases
+                        .computeIfAbsent(registered.leaseId(), catalog::hostOfLease)
+                        .flatMap(host -> catalog.service(host, instance.key()))
+                        .isPresent();
+            entry(entries, instance.mainEndpoint().host())
+                .ifPresent(entry -> {
+                  entry.zone = instance.locality().zone();
+                  (isConsul ? entry.consulServices : entry.otherServices).add(name);
+                });
           }
         }
       } while (page.size() == PAGE_SERVICES);
     } catch (Refused e) {
       return Map.of(); // the role has no rights yet
     }
-    var result = new HashMap<String, Host>();
-    services.forEach((host, names) ->
-        result.put(host, new Host(zones.getOrDefault(host, ""), List.copyOf(names))));
-    return result;
+    catalog
+        .hosts(ServiceKey.DEFAULT_NAMESPACE, "")
+        .forEach(host ->
+            entry(entries, host.getAddress())
+                .filter(entry -> entry.host.isEmpty())
+                .ifPresent(entry -> entry.host = Optional.of(host.getName())));
+    return entries;
+  }
+
+  private static Optional<Entry> entry(Map<InetAddress, Entry> entries, String host) {
+    return Addresses.parse(host)
+        .map(address -> entries.computeIfAbsent(address, it -> new Entry()));
   }
 }

@@ -67,18 +67,60 @@ class DnsTest {
   }
 
   @Test
+  void hostsQueriesAndTheRegistryHaveNames() throws IOException {
+    String httpListen = "--http-listen=127.0.0.1:" + FreePorts.choose(1).get(0);
+    try (var server = TestNode.single(directory, "--dns-listen=" + listen, httpListen);
+        var http = new HttpNode(server.httpAddress())) {
+      register(http, "h1", "10.0.0.1", "passing");
+      register(http, "h2", "::2", "warning");
+      http.json(
+          "POST",
+          "/v1/query",
+          """
+          {"Name": "good", "Service": {"Service": "db", "OnlyPassing": true}}
+          """);
+
+      assertThat(data(query("h1.node.consul.", Type.A))).containsExactly("10.0.0.1");
+      assertThat(data(query("db.service.consul.", Type.SRV)))
+          .containsExactlyInAnyOrder(
+              "1 51200 5432 h1.node.dc1.consul.", "1 25600 5432 h2.node.dc1.consul.");
+      assertThat(data(query("good.query.consul.", Type.SRV)))
+          .containsExactly("1 51200 5432 h1.node.dc1.consul.");
+      assertThat(data(query("2." + "0.".repeat(31) + "ip6.arpa.", Type.PTR)))
+          .containsExactly("h2.node.dc1.consul.");
+      assertThat(data(query("consul.service.consul.", Type.SRV)))
+          .containsExactly("1 256 %d 7f000001.addr.consul.".formatted(server.httpAddress().port()));
+      assertThat(data(query("consul.", Type.NS))).containsExactly("127.0.0.1.node.dc1.consul.");
+    }
+  }
+
+  private static void register(HttpNode http, String host, String address, String status) {
+    String body =
+        """
+        {"Node": "%s", "Address": "%s",
+         "Service": {"Service": "db", "Port": 5432, "Weights": {"Passing": 2, "Warning": 1}},
+         "Check": {"Name": "alive", "Status": "%s", "ServiceID": "db"}}
+        """
+            .formatted(host, address, status);
+    assertThat(http.send("PUT", "/v1/catalog/register", body).body()).isEqualTo("true");
+  }
+
+  @Test
   void enforcedAccessLimitsServicesToTheRightsOfTheRole() throws IOException {
     var role = "--dns-role=admin";
     for (String flag : List.of(role, "--log-level=info")) {
       Path data = directory.resolve(flag.substring(2, 5));
       try (var server = TestNode.single(data, "--dns-listen=" + listen, flag);
-          var client = new TestClient(server.clientAddress())) {
+          var client = new TestClient(server.clientAddress());
+          var http = new HttpNode(server.httpAddress())) {
+        register(http, "h1", "10.0.0.1", "passing");
         client.register("orders", "o-1", 60_000);
         assertThat(data(query("orders.service.rollcall.", Type.SRV))).hasSize(1);
         new TestAccess(client, data).setMode(AccessMode.ACCESS_MODE_ENFORCE);
         assertThat(data(query("orders.service.rollcall.", Type.SRV)))
             .as(flag)
             .hasSize(flag.equals(role) ? 1 : 0);
+        assertThat(data(query("h1.node.consul.", Type.A))).hasSize(flag.equals(role) ? 1 : 0);
       }
     }
   }
