@@ -42,6 +42,17 @@
       <groupId>dev.rollcall</groupId>
       <artifactId>rollcall-settings</artifactId>
     </dependency>
+    <!-- For the language of filters alone. -->
+    <dependency>
+      <groupId>dev.rollcall</groupId>
+      <artifactId>rollcall-store</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.rollcall</groupId>
       <artifactId>rollcall-tls</artifactId>
@@ -49,6 +60,10 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

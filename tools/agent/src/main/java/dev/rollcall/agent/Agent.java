@@ -8,6 +8,7 @@ import dev.rollcall.agent.docker.Containers;
 import dev.rollcall.agent.docker.Engine;
 import dev.rollcall.agent.docker.RegistratorRules;
 import dev.rollcall.agent.files.ServiceFiles;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.proxy.HostProxy;
 import dev.rollcall.agent.proxy.Published;
 import dev.rollcall.agent.registry.Host;
@@ -18,6 +19,8 @@ import dev.rollcall.agent.registry.Registrar;
 import dev.rollcall.agent.sidecar.HostNames;
 import dev.rollcall.agent.sidecar.LookupMemory;
 import dev.rollcall.agent.sidecar.Lookups;
+import dev.rollcall.agent.sidecar.NodeHttp;
+import dev.rollcall.agent.sidecar.NodeLookups;
 import dev.rollcall.agent.sidecar.Registrations;
 import dev.rollcall.agent.sidecar.Sidecar;
 import dev.rollcall.agent.xds.XdsPort;
@@ -47,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -78,8 +82,11 @@ import picocli.CommandLine.Spec;
       "143:stopped by SIGTERM"
     })
 public final class Agent implements Callable<Integer> {
-  /** The minimum time before a critical service is deregistered, as in Consul. */
-  private static final Duration CRITICAL_MIN = Duration.ofMinutes(1);
+  /** The longest wait for the registry before the agent reports that it is ready. */
+  private static final Duration READY_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The longest wait for the registry when the agent stops. */
+  private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration TTL_MIN = Duration.ofSeconds(1);
   private static final Duration TTL_MAX = Duration.ofHours(24);
@@ -189,14 +196,18 @@ public final class Agent implements Callable<Integer> {
     Host host = hostOptions.host(hostAddress);
     Duration leaseTtl = read(List.of(ttl), Agent::ttl).get(0);
     List<Published> published = read(proxies, Published::parse);
+    OwnNames names = ports.names(host);
     var channels = new SharedChannels();
     Path copies = state.resolve("services");
     try (RegistryClient client =
         global.connect(settings -> settings.cacheDirectory(copies).channels(channels))) {
       var leaseFile = new LeaseFile(state.resolve("leases"), host, Agent::print);
-      var registrar = new Registrar(client, global::addresses, leaseTtl, leaseFile, Agent::print);
+      var registrar =
+          new Registrar(client, global::addresses, host, leaseTtl, leaseFile, Agent::print);
       // First of all, since the leases expire while the agent starts. The registrar repeats it.
-      var unused = CompletableFuture.runAsync(registrar::inherit, Thread::startVirtualThread);
+      var unused =
+          CompletableFuture.runAsync(registrar::inherit, Thread::startVirtualThread)
+              .thenRun(registrar::prepare);
       var renewals = new TtlReports();
       try (Engine engine = engineOptions.engine();
           var probes = new Probes(engine, renewals, mayRunScripts);
@@ -210,24 +221,24 @@ public final class Agent implements Callable<Integer> {
         openPorts.open(
             "http",
             ports.sidecar(global.hasToken()),
-            at -> Sidecar.start(at, lookups, hostServices, registrations));
+            at -> Sidecar.start(at, names, lookups, hostServices, registrations));
         openPorts.open(
             "Consul's agent",
             ports.consul(),
-            at ->
-                consul(
-                    at, client, host, consulServices(state, host, hostServices, renewals, probes)));
+            at -> consul(at, names, client, consulServices(state, host, hostServices, probes)));
         openPorts.open(
             "DNS",
             ports.dns(),
-            at -> HostNames.start(at, lookups, host, hostServices, global.namespace()));
+            at ->
+                new HostNames(lookups, host, hostServices, nodeLookups(client))
+                    .start(at, ports.dnsUdpBytes()));
         openPorts.open(
             "xDS",
             ports.xds(),
             at -> XdsPort.start(at, global.addresses(), nodes(client), channels));
         // After the ports are bound, which shows that no other agent uses them.
         new HostProxy(haproxy, state, published, Agent::print).start(client, host.zone());
-        start("registrar", registrar);
+        start(registrar);
         start("registrations", registrations);
         if (services != null) {
           start(
@@ -237,6 +248,7 @@ public final class Agent implements Callable<Integer> {
         if (!host.isAddressConfigured()) {
           start("address", () -> hostAddress.follow(host, Agent::print));
         }
+        registrar.awaitRegistry(READY_TIMEOUT);
         print(
             "registers the services of %s at %s%s"
                 .formatted(host.name(), host.address(), openPorts.text()));
@@ -264,22 +276,35 @@ public final class Agent implements Callable<Integer> {
   }
 
   private static ConsulServices consulServices(
-      Path state, Host host, HostServices hostServices, TtlReports renewals, Probes probes)
-      throws IOException {
+      Path state, Host host, HostServices hostServices, Probes probes) throws IOException {
     return new ConsulServices(
-        state.resolve("consul"), host, hostServices, renewals, probes, CRITICAL_MIN, Agent::print);
+        state.resolve("consul"),
+        host,
+        hostServices,
+        probes,
+        ConsulServices.Times.DEFAULT,
+        Agent::print);
   }
 
   private ConsulAgent consul(
-      InetSocketAddress at, RegistryClient client, Host host, ConsulServices consulServices)
+      InetSocketAddress at, OwnNames names, RegistryClient client, ConsulServices consulServices)
       throws IOException {
     Optional<TlsFiles> tls = global.tlsFiles();
     return ConsulAgent.start(
         at,
-        host,
+        names,
         consulServices,
         ports.httpNodes(client, tls.isPresent()),
         tls.map(Agent::context));
+  }
+
+  private NodeLookups nodeLookups(RegistryClient client) {
+    Optional<TlsFiles> tls = global.tlsFiles();
+    return new NodeLookups(
+        global.namespace(),
+        client.leases().hosts(),
+        ports.httpNodes(client, tls.isPresent()),
+        new NodeHttp(tls.map(Agent::context), global.tokenFile(), global.allowsPlainTextToken()));
   }
 
   /** Returns the nodes in the options and the members of the cluster. */
@@ -300,6 +325,18 @@ public final class Agent implements Callable<Integer> {
       endpoint.refresh();
       return latest.get();
     };
+  }
+
+  /** Runs the registrar, which also tells the registry when the agent is stopped in order. */
+  private static void start(Registrar registrar) {
+    start("registrar", registrar);
+    Runnable leave =
+        () ->
+            CompletableFuture.runAsync(registrar::leave, Thread::startVirtualThread)
+                .orTimeout(LEAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> null)
+                .join();
+    Runtime.getRuntime().addShutdownHook(new Thread(leave));
   }
 
   private static void start(String name, Runnable work) {

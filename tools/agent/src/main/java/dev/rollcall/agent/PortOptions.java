@@ -1,14 +1,21 @@
 package dev.rollcall.agent;
 
+import dev.rollcall.agent.http.OwnNames;
+import dev.rollcall.agent.registry.Host;
 import dev.rollcall.client.RegistryClient;
+import dev.rollcall.dns.QueryHandler;
 import dev.rollcall.wire.HostSyntax;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,6 +51,15 @@ final class PortOptions {
   private @Nullable String consul;
 
   @Option(
+      names = "--allowed-names",
+      paramLabel = "NAME,...",
+      split = ",",
+      description =
+          "Names of the public DNS by which programs address --listen or --consul-listen. Other "
+              + "such names than the host's are refused, since web pages can use them.")
+  private List<String> allowedNames = List.of();
+
+  @Option(
       names = "--http-nodes",
       paramLabel = "HOST:PORT,...",
       split = ",",
@@ -60,6 +76,15 @@ final class PortOptions {
           "Address of the DNS server, such as 127.0.0.1:8600; by default none. It returns services"
               + " that the agent may read.")
   private @Nullable String dns;
+
+  @Option(
+      names = "--dns-udp-size",
+      paramLabel = "BYTES",
+      defaultValue = "" + QueryHandler.UDP_BYTES_MAX,
+      description =
+          "Maximum size of a DNS response over UDP; ${DEFAULT-VALUE}. Set 1232 in a network that"
+              + " drops fragments.")
+  private String dnsUdpSize = "" + QueryHandler.UDP_BYTES_MAX;
 
   @Option(
       names = "--xds-listen",
@@ -87,9 +112,41 @@ final class PortOptions {
     return Optional.ofNullable(consul).flatMap(text -> address("--consul-listen", text));
   }
 
+  /** The names by which programs may address the HTTP ports. */
+  OwnNames names(Host host) {
+    for (String name : allowedNames) {
+      if (!HostSyntax.isHost(name)) {
+        throw invalid("--allowed-names must be names without a port, not '%s'".formatted(name));
+      }
+    }
+    // In the background, since the resolver may be slow.
+    var fullName = CompletableFuture.supplyAsync(PortOptions::fullName, Thread::startVirtualThread);
+    return new OwnNames(() ->
+        Stream.concat(
+                allowedNames.stream(), Stream.of(host.name(), host.address(), fullName.join()))
+            .toList());
+  }
+
+  private static String fullName() {
+    try {
+      return InetAddress.getLocalHost().getCanonicalHostName();
+    } catch (UnknownHostException e) {
+      return "localhost";
+    }
+  }
+
   /** The address of the name server. */
   Optional<InetSocketAddress> dns() {
     return Optional.ofNullable(dns).flatMap(text -> address("--dns-listen", text));
+  }
+
+  /** The maximum size of a DNS response over UDP. */
+  int dnsUdpBytes() {
+    try {
+      return QueryHandler.parseUdpBytes(dnsUdpSize);
+    } catch (IllegalArgumentException e) {
+      throw invalid("--dns-udp-size: " + e.getMessage());
+    }
   }
 
   /** The address of the xDS port. */

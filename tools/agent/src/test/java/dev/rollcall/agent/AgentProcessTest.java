@@ -34,16 +34,22 @@ class AgentProcessTest {
                 "--peer-listen=127.0.0.1:0",
                 "--http-listen=127.0.0.1:0");
         var client = RegistryClient.builder().endpoints(node.clientAddress().toString()).build()) {
-      runAgentUntil(node, () -> client.listServices("").size() == 2);
+      runAgentUntil(node, () -> client.listServices("").size() == 2, false);
 
       Files.delete(services.resolve("ending.yaml"));
       Files.deleteIfExists(directory.resolve("state/files/ending.yaml"));
-      runAgentUntil(node, () -> client.resolve("ending").instances().isEmpty());
+      runAgentUntil(node, () -> client.resolve("ending").instances().isEmpty(), false);
+      assertThat(client.resolve("living").instances()).hasSize(1);
+      assertThat(client.leases().hosts().find("h").orElseThrow().getLeaving()).isFalse();
+
+      Files.writeString(services.resolve("new.yaml"), "{port: 82, check: none}");
+      runAgentUntil(node, () -> !client.resolve("new").instances().isEmpty(), true);
+      assertThat(client.leases().hosts().find("h").orElseThrow().getLeaving()).isTrue();
       assertThat(client.resolve("living").instances()).hasSize(1);
     }
   }
 
-  private void runAgentUntil(RegistryServer node, BooleanSupplier condition)
+  private void runAgentUntil(RegistryServer node, BooleanSupplier condition, boolean stopsInOrder)
       throws IOException, InterruptedException {
     Process agent =
         new ProcessBuilder(
@@ -70,6 +76,10 @@ class AgentProcessTest {
         assertThat(agent.isAlive()).isTrue();
         assertThat(System.nanoTime() - deadlineNanos).isNegative();
         LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      }
+      if (stopsInOrder) {
+        agent.toHandle().destroy();
+        assertThat(agent.waitFor()).isEqualTo(143);
       }
     } finally {
       agent.destroyForcibly().waitFor();

@@ -40,6 +40,7 @@ class AgentTest {
     "--ttl=soon, --ttl: not a duration",
     "--listen=8078, --listen must be HOST:PORT or none",
     "--host-address=a b, --host-address must be a name or an address",
+    "--allowed-names=a.example.com:80, --allowed-names must be names without a port",
     "--proxy=orders, --proxy must be PORT=SERVICE[,EXPRESSION]",
     "--proxy=8081=my shop, service must",
     "--engine=docker, the address of the engine must be unix://PATH or tcp://HOST:PORT"

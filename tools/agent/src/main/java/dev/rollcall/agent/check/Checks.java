@@ -27,7 +27,8 @@ public final class Checks<K> implements AutoCloseable {
   @FunctionalInterface
   public interface Listener {
     /**
-     * Called when the state or its cause has changed, or when the service was down for too long.
+     * Called when the state, its cause or the output has changed, or when the service was down for
+     * too long.
      *
      * @param isRegistrable whether the service stays registered
      */
@@ -77,6 +78,7 @@ public final class Checks<K> implements AutoCloseable {
         if (!health.isKnown()
             || next.isUp() != health.isUp()
             || !next.cause().equals(health.cause())
+            || !next.output().equals(health.output())
             || isRegistrable != wasRegistrable) {
           listener.changed(next, isRegistrable);
         }

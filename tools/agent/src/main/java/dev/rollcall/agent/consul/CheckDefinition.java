@@ -1,163 +1,186 @@
 package dev.rollcall.agent.consul;
 
+import com.google.gson.JsonObject;
 import dev.rollcall.agent.check.Check;
-import dev.rollcall.agent.check.Check.Probe;
 import dev.rollcall.agent.http.HttpError;
-import java.net.URI;
-import java.net.URISyntaxException;
+import dev.rollcall.v1.CheckStatus;
+import dev.rollcall.v1.HealthCheck;
+import dev.rollcall.wire.consul.CheckStatuses;
+import dev.rollcall.wire.consul.ConsulNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * A check in a Consul registration.
+ * A check as a program has defined it. Immutable.
  *
- * @param id unique on this host
- * @param type {@code http}, {@code tcp}, {@code grpc} or {@code ttl}
+ * @param message the check before its first result; its id is unique on this host
+ * @param removedAfter time for which the check may be critical before its service is deregistered
+ * @param source the fields from which {@link #of} reads the same check again
  */
-record CheckDefinition(String id, String name, String notes, String type, Check check) {
+record CheckDefinition(
+    HealthCheck message, Kind kind, Optional<Duration> removedAfter, JsonObject source) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int IN_A_ROW_MAX = 1_000;
-  private static final int PORT_MAX = (1 << 16) - 1;
 
-  /** A host, a port, and for gRPC the name of a service. */
-  private static final Pattern ADDRESS =
-      Pattern.compile(
-          "(?<host>[^/:\\[\\]]*|\\[[0-9a-fA-F:.]+]):(?<port>[0-9]{1,5})(?:/(?<rest>.*))?");
+  /** Fields of checks that run commands, which Consul also refuses by default. */
+  private static final List<String> COMMANDS = List.of("Args", "ScriptArgs", "Script");
 
-  /** Features of Consul's agent that this one does not have. */
-  private static final List<String> UNSUPPORTED =
-      List.of(
-          "Args",
-          "Script",
-          "DockerContainerID",
-          "AliasNode",
-          "AliasService",
-          "H2PING",
-          "UDP",
-          "OSService",
-          "Body",
-          "TLSServerName");
+  /** The source of a check's results. */
+  sealed interface Kind {
+    /**
+     * The agent sends probes.
+     *
+     * @param success output of a passing probe that has none of its own
+     */
+    record Probed(Check check, String success) implements Kind {}
+
+    /** The program reports each result, and the next one within this time. */
+    record Reported(Duration ttl) implements Kind {}
+
+    /**
+     * The check follows other checks.
+     *
+     * @param node empty for this host
+     * @param serviceId empty for the checks of the host alone
+     */
+    record Alias(String node, String serviceId) implements Kind {}
+
+    /** The check can never pass. That is no reason to refuse its service. */
+    record Failing(String cause) implements Kind {}
+
+    /** The check is critical until the maintenance mode ends. */
+    record Maintenance() implements Kind {}
+  }
 
   /**
    * Reads a check.
    *
-   * @param id default id
-   * @param name default name
-   * @throws HttpError when it is invalid or not supported
+   * @param defaultId applies unless the fields have an id
+   * @param defaultName applies unless the fields have a name
+   * @throws HttpError when it is invalid
    */
-  static CheckDefinition of(ConsulJson fields, String id, String name) {
-    for (String unsupported : UNSUPPORTED) {
-      if (fields.get(unsupported) != null && !isBlank(fields, unsupported)) {
-        throw invalid("'%s' of a check is not supported".formatted(unsupported));
-      }
+  static CheckDefinition of(ConsulJson given, String defaultId, String defaultName) {
+    ConsulJson fields =
+        given
+            .withDefault("CheckID", given.text("ID").isEmpty() ? defaultId : given.text("ID"))
+            .withDefault("Name", defaultName);
+    if (COMMANDS.stream().anyMatch(fields::has)) {
+      throw new HttpError(
+          HttpError.INTERNAL_ERROR,
+          "Scripts are disabled on this agent: use another kind of check, or a file of --services");
     }
-    String configuredId =
-        fields.text("CheckID").isEmpty() ? fields.text("ID") : fields.text("CheckID");
-    String checkId = configuredId.isEmpty() ? id : configuredId;
-    Probe probe = probe(fields, checkId);
-    boolean isRenewal = probe instanceof Probe.Renewal;
-    Duration interval = fields.duration("Interval").orElse(Duration.ZERO);
-    if (!isRenewal && interval.isZero()) {
-      throw invalid("a check needs a positive 'Interval'");
-    }
-    String ownName = fields.text("Name");
+    Optional<String> probe = ProbeFields.NAMES.stream().filter(fields::has).findFirst();
+    Kind kind = probe.isPresent() ? probed(probe.get(), fields) : unprobed(fields);
+    var message =
+        HealthCheck.newBuilder()
+            .setId(fields.text("CheckID"))
+            .setName(fields.text("Name"))
+            .setNotes(fields.text("Notes"))
+            .setType(probe.map(ProbeFields::type).orElse(isAlias(fields) ? "alias" : "ttl"))
+            .setInterval(shown(fields, "Interval"))
+            .setTimeout(shown(fields, "Timeout"))
+            .setStatus(
+                fields.has("Status")
+                    ? status(fields.text("Status"))
+                    : CheckStatus.CHECK_STATUS_CRITICAL);
     return new CheckDefinition(
-        checkId,
-        ownName.isEmpty() ? name : ownName,
-        fields.text("Notes"),
-        type(probe),
-        new Check(
-            probe,
-            isRenewal ? Duration.ZERO : interval,
-            fields.duration("Timeout").orElse(TIMEOUT),
-            ConsulStatus.of(fields.text("Status")).isUp(),
-            Math.max(1, fields.number("FailuresBeforeCritical", IN_A_ROW_MAX)),
-            Math.max(1, fields.number("SuccessBeforePassing", IN_A_ROW_MAX)),
-            fields.duration("DeregisterCriticalServiceAfter")));
+        message.build(), kind, fields.duration("DeregisterCriticalServiceAfter"), fields.json());
   }
 
-  private static boolean isBlank(ConsulJson fields, String name) {
-    String text = String.valueOf(fields.get(name));
-    return text.equals("\"\"") || text.equals("[]") || text.equals("false");
+  /**
+   * Returns the check of the maintenance mode.
+   *
+   * @param serviceId empty for the host
+   */
+  static CheckDefinition maintenance(String serviceId, String reason) {
+    var message =
+        HealthCheck.newBuilder()
+            .setId(maintenanceId(serviceId))
+            .setName(serviceId.isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode")
+            .setNotes(reason)
+            .setType("maintenance")
+            .setStatus(CheckStatus.CHECK_STATUS_CRITICAL);
+    return new CheckDefinition(
+        message.build(), new Kind.Maintenance(), Optional.empty(), new JsonObject());
   }
 
-  private static String type(Probe probe) {
-    return switch (probe) {
-      case Probe.Http unused -> "http";
-      case Probe.Tcp unused -> "tcp";
-      case Probe.Grpc unused -> "grpc";
-      default -> "ttl";
-    };
+  /** Returns the id of the check that {@link #maintenance} makes. */
+  static String maintenanceId(String serviceId) {
+    return serviceId.isEmpty()
+        ? ConsulNames.NODE_MAINTENANCE
+        : ConsulNames.SERVICE_MAINTENANCE + serviceId;
   }
 
-  private static Probe probe(ConsulJson fields, String id) {
-    Optional<Probe> http = text(fields, "HTTP").map(url -> http(url, fields));
-    Optional<Probe> tcp =
-        text(fields, "TCP").map(address -> address("TCP", address)).map(CheckDefinition::tcp);
-    Optional<Probe> grpc =
-        text(fields, "GRPC").map(address -> address("GRPC", address)).map(it -> grpc(it, fields));
-    Optional<Probe> ttl = fields.duration("TTL").map(after -> new Probe.Renewal(id, after));
-    List<Probe> all = List.of(http, tcp, grpc, ttl).stream().flatMap(Optional::stream).toList();
-    if (all.size() != 1) {
-      throw invalid("a check needs exactly one of 'HTTP', 'TCP', 'GRPC' and 'TTL'");
+  /**
+   * Parses a status.
+   *
+   * @throws HttpError when there is no such status
+   */
+  static CheckStatus status(String text) {
+    return CheckStatuses.parse(text)
+        .orElseThrow(() ->
+            new HttpError(
+                HttpError.BAD_REQUEST,
+                "Invalid check status: '%s'; use passing, warning or critical".formatted(text)));
+  }
+
+  String id() {
+    return message.getId();
+  }
+
+  boolean isMaintenance() {
+    return kind instanceof Kind.Maintenance;
+  }
+
+  private static String shown(ConsulJson fields, String name) {
+    return fields.has(name) ? GoDurations.text(fields.duration(name).orElse(Duration.ZERO)) : "";
+  }
+
+  private static Kind probed(String name, ConsulJson fields) {
+    Duration interval =
+        fields
+            .duration("Interval")
+            .orElseThrow(
+                () -> invalid("a check with '%s' needs a positive 'Interval'".formatted(name)));
+    if (fields.duration("TTL").isPresent() || isAlias(fields)) {
+      throw invalid("a check with '%s' can have neither 'TTL' nor an alias".formatted(name));
     }
-    return all.getFirst();
-  }
-
-  private static Optional<String> text(ConsulJson fields, String name) {
-    return Optional.of(fields.text(name)).filter(text -> !text.isEmpty());
-  }
-
-  private static Probe http(String url, ConsulJson fields) {
+    int downAfter = Math.max(1, fields.number("FailuresBeforeCritical", IN_A_ROW_MAX));
+    int warnsAfter = fields.number("FailuresBeforeWarning", IN_A_ROW_MAX);
+    int upAfter = Math.max(1, fields.number("SuccessBeforePassing", IN_A_ROW_MAX));
+    Duration timeout = fields.duration("Timeout").orElse(TIMEOUT);
     try {
-      var uri = new URI(url);
-      boolean isTls = "https".equalsIgnoreCase(uri.getScheme());
-      if (uri.getHost() == null || !(isTls || "http".equalsIgnoreCase(uri.getScheme()))) {
-        throw invalid(
-            "'HTTP' must be a URL such as http://localhost:8080/health, not '%s'".formatted(url));
-      }
-      String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
-      String method = fields.text("Method");
-      return new Probe.Http(
-          method.isEmpty() ? "GET" : method,
-          isTls,
-          uri.getHost().replaceAll("[\\[\\]]", ""),
-          uri.getPort() >= 0 ? uri.getPort() : isTls ? 443 : 80,
-          uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery(),
-          fields.flag("TLSSkipVerify"),
-          fields.lists("Header"));
-    } catch (URISyntaxException e) {
-      throw invalid("'HTTP' is not a URL: " + e.getMessage());
+      var check =
+          new Check(
+              ProbeFields.read(name, fields),
+              interval,
+              timeout,
+              false,
+              downAfter,
+              upAfter,
+              warnsAfter == 0 ? downAfter : warnsAfter,
+              Optional.empty());
+      return new Kind.Probed(check, ProbeFields.success(name, fields));
+    } catch (IllegalArgumentException e) {
+      return new Kind.Failing(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Matcher address(String name, String text) {
-    Matcher parts = ADDRESS.matcher(text);
-    if (!parts.matches() || Integer.parseInt(parts.group("port")) > PORT_MAX) {
-      throw invalid("'%s' must be host:port, not '%s'".formatted(name, text));
+  private static Kind unprobed(ConsulJson fields) {
+    Optional<Duration> ttl = fields.duration("TTL");
+    if (isAlias(fields) == ttl.isPresent()) {
+      throw invalid(
+          "a check needs one of 'HTTP', 'TCP', 'UDP', 'GRPC', 'H2PING', 'AliasService' and a"
+              + " positive 'TTL'");
     }
-    return parts;
+    return ttl.isPresent()
+        ? new Kind.Reported(ttl.get())
+        : new Kind.Alias(fields.text("AliasNode"), fields.text("AliasService"));
   }
 
-  private static String host(Matcher address) {
-    String host = address.group("host").replaceAll("[\\[\\]]", "");
-    return host.isEmpty() ? "localhost" : host; // as in ':80'
-  }
-
-  private static Probe tcp(Matcher address) {
-    return new Probe.Tcp(host(address), Integer.parseInt(address.group("port")));
-  }
-
-  private static Probe grpc(Matcher address, ConsulJson fields) {
-    return new Probe.Grpc(
-        host(address),
-        Integer.parseInt(address.group("port")),
-        Optional.ofNullable(address.group("rest")).orElse(""),
-        fields.flag("GRPCUseTLS"),
-        fields.flag("TLSSkipVerify"));
+  private static boolean isAlias(ConsulJson fields) {
+    return fields.has("AliasService") || fields.has("AliasNode");
   }
 
   private static HttpError invalid(String message) {

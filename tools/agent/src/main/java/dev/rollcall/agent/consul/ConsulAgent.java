@@ -1,6 +1,7 @@
 package dev.rollcall.agent.consul;
 
 import dev.rollcall.agent.http.LocalServer;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.http.TextResponse;
 import dev.rollcall.agent.registry.Host;
 import dev.rollcall.agent.registry.Nodes;
@@ -18,6 +19,11 @@ import javax.net.ssl.SSLContext;
 public final class ConsulAgent implements AutoCloseable {
   /** Longer than blocking queries, which wait for up to ten minutes and a random extra time. */
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(12);
+
+  private static final String SAMPLE =
+      """
+      {"Name": "a", "Address": "127.0.0.1", "Check": {"HTTP": "http://localhost", "Interval": "1s"}}
+      """;
 
   private final LocalServer server;
   private final ConsulServices services;
@@ -39,25 +45,36 @@ public final class ConsulAgent implements AutoCloseable {
    */
   public static ConsulAgent start(
       InetSocketAddress at,
-      Host host,
+      OwnNames names,
       ConsulServices services,
       Supplier<List<URI>> nodes,
       Optional<Supplier<SSLContext>> tls)
       throws IOException {
+    Thread.startVirtualThread(() -> loadClasses(services.host()));
     var nodeSet = new Nodes<>(nodes, count -> ThreadLocalRandom.current().nextInt(count));
     var server =
         LocalServer.start(
             at,
+            names,
             new LocalServer.Service(
                 "--consul-listen",
                 "docs/consul.md",
                 IDLE_TIMEOUT,
-                new AgentRoutes(services, host).all,
-                path -> !path.startsWith("/v1/agent/"),
-                new NodeProxy(nodeSet, tls),
+                AgentRoutes.all(services),
+                AgentRoutes::isProxied,
+                new NodeProxy(services.host().name(), nodeSet, tls),
                 (status, message) -> new TextResponse(status, "text/plain", message)));
     return new ConsulAgent(
         server, services, Thread.ofVirtual().name("consul-members").start(nodeSet));
+  }
+
+  /** Converts a sample, so that the first registration does not wait for its classes. */
+  private static void loadClasses(Host host) {
+    var sample = Registration.of(ConsulJson.parse(SAMPLE));
+    List<LocalCheck> checks =
+        sample.checks().stream().map(it -> LocalCheck.of(sample.id(), it)).toList();
+    var unusedText = new SavedService(Optional.of(sample), checks).text();
+    var unusedOffer = Descriptions.offer(host, sample.service(), checks);
   }
 
   /** Returns the port that is bound. */

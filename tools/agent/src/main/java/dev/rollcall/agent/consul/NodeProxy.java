@@ -2,6 +2,7 @@ package dev.rollcall.agent.consul;
 
 import dev.rollcall.agent.http.TextResponse;
 import dev.rollcall.agent.registry.Nodes;
+import dev.rollcall.wire.consul.ConsulNames;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -50,6 +51,7 @@ final class NodeProxy extends ProxyHandler {
   private static final String NO_LEADER = "\"\"";
   private static final String PROBE = "/v1/status/leader";
 
+  private final String hostName;
   private final Nodes<URI> nodes;
   private final Optional<Supplier<SSLContext>> tls;
   private final Set<PendingRequest> pending = ConcurrentHashMap.newKeySet();
@@ -62,7 +64,8 @@ final class NodeProxy extends ProxyHandler {
    *
    * @param tls supplies the TLS context for nodes with TLS
    */
-  NodeProxy(Nodes<URI> nodes, Optional<Supplier<SSLContext>> tls) {
+  NodeProxy(String hostName, Nodes<URI> nodes, Optional<Supplier<SSLContext>> tls) {
+    this.hostName = hostName;
     this.nodes = nodes;
     this.tls = tls;
   }
@@ -195,7 +198,10 @@ final class NodeProxy extends ProxyHandler {
   @Override
   protected void copyRequestHeaders(Request request, org.eclipse.jetty.client.Request proxied) {
     super.copyRequestHeaders(request, proxied);
-    proxied.headers(headers -> headers.remove(HttpHeader.HOST));
+    proxied.headers(headers -> {
+      headers.remove(HttpHeader.HOST);
+      headers.put(ConsulNames.HOST_HEADER, hostName);
+    });
   }
 
   @Override

@@ -1,178 +1,174 @@
 package dev.rollcall.agent.consul;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.rollcall.agent.check.Check.Probe;
+import com.google.gson.JsonPrimitive;
 import dev.rollcall.agent.http.HttpError;
-import dev.rollcall.agent.registry.Host;
-import dev.rollcall.client.Endpoint;
-import dev.rollcall.client.InstanceStatus;
-import dev.rollcall.client.Locality;
-import dev.rollcall.client.ServiceInstance;
-import dev.rollcall.wire.ConsulMetadata;
+import dev.rollcall.v1.ConsulService;
+import dev.rollcall.v1.TaggedAddress;
+import dev.rollcall.wire.HostSyntax;
 import dev.rollcall.wire.InstanceRules;
-import dev.rollcall.wire.RegistrationRules;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A service in Consul's format. Immutable.
+ * A service as a program has registered it. Immutable.
  *
- * @param address address of the service; empty for that of the host
- * @param port port of the service; 0 without one
- * @param taggedAddresses unchanged, since programs store arbitrary data there
+ * @param service the service without checks
+ * @param checks the checks in this registration; the service may have others
  */
-record Registration(
-    String id,
-    String name,
-    List<String> tags,
-    Map<String, String> meta,
-    String address,
-    int port,
-    @Nullable JsonElement taggedAddresses,
-    int weight,
-    int warningWeight,
-    List<CheckDefinition> checks) {
-  private static final int VERSION_CHARACTERS_MAX = 64;
-
-  /** The port of an instance whose service has none; Consul's interface shows 0. */
-  private static final int NO_PORT = 1;
+record Registration(ConsulJson fields, ConsulService service, List<CheckDefinition> checks) {
+  private static final int META_PAIRS_MAX = 64;
+  private static final String SIDECAR_SUFFIX = "-sidecar-proxy";
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(?:\\.[0-9]{1,3}){3}");
 
   /**
-   * Parses a registration.
+   * Reads a registration.
    *
    * @throws HttpError when it is invalid, with Consul's message if there is one
    */
-  static Registration parse(String text) {
-    ConsulJson fields = ConsulJson.parse(text);
+  static Registration of(ConsulJson fields) {
     String name = fields.text("Name");
     if (name.isEmpty()) {
       throw new HttpError(HttpError.BAD_REQUEST, "Missing service name");
     }
-    if (!fields.text("Kind").isEmpty()) {
-      throw new HttpError(HttpError.BAD_REQUEST, "there is no service mesh: omit 'Kind'");
-    }
     String id = fields.text("ID").isEmpty() ? name : fields.text("ID");
     Optional<ConsulJson> weights = fields.object("Weights");
-    return new Registration(
-        id,
-        name,
-        fields.texts("Tags"),
-        fields.pairs("Meta"),
-        fields.text("Address"),
-        fields.number("Port", InstanceRules.PORT_MAX),
-        taggedAddresses(fields),
-        weights.map(it -> it.number("Passing", InstanceRules.PORT_MAX)).orElse(1),
-        weights.map(it -> it.number("Warning", InstanceRules.PORT_MAX)).orElse(1),
-        checks(fields, id, name));
-  }
-
-  /**
-   * Reads the addresses and checks their types: client programs fail on a list with an invalid
-   * address.
-   */
-  private static @Nullable JsonElement taggedAddresses(ConsulJson fields) {
+    var service =
+        ConsulService.newBuilder()
+            .setId(id)
+            .setName(name)
+            .setKind(fields.text("Kind"))
+            .addAllTags(fields.texts("Tags"))
+            .putAllMetadata(fields.pairs("Meta"))
+            .setAddress(fields.text("Address"))
+            .setPort(port(fields))
+            .setSocketPath(fields.text("SocketPath"))
+            .setEnableTagOverride(fields.flag("EnableTagOverride"))
+            .setPassingWeight(
+                weights.map(it -> it.number("Passing", InstanceRules.WEIGHT_MAX)).orElse(1))
+            .setWarningWeight(
+                weights.map(it -> it.number("Warning", InstanceRules.WEIGHT_MAX)).orElse(1));
+    if (service.getMetadataCount() > META_PAIRS_MAX) {
+      throw new HttpError(
+          HttpError.BAD_REQUEST,
+          "Invalid Service Meta: at most %d pairs, not %d"
+              .formatted(META_PAIRS_MAX, service.getMetadataCount()));
+    }
+    addDefaultAddresses(service);
     fields
-        .object("TaggedAddresses")
-        .ifPresent(all -> {
-          for (String name : all.names()) {
-            all.object(name)
-                .ifPresent(each -> {
-                  var unused = each.text("Address") + each.number("Port", InstanceRules.PORT_MAX);
-                });
-          }
-        });
-    return fields.get("TaggedAddresses");
+        .namedObjects("TaggedAddresses")
+        .forEach(
+            (tag, it) -> service.putTaggedAddresses(tag, address(it.text("Address"), port(it))));
+    return new Registration(fields, service.build(), checks(fields, id, name));
   }
 
+  /** Consul accepts any number; such an instance has port 1 in other protocols. */
+  private static int port(ConsulJson fields) {
+    return fields.number("Port", Integer.MIN_VALUE, Integer.MAX_VALUE);
+  }
+
+  private static void addDefaultAddresses(ConsulService.Builder service) {
+    String address = service.getAddress();
+    boolean isIpv6 = address.contains(":") && HostSyntax.isHost(address);
+    if (isIpv6 || IPV4.matcher(address).matches()) {
+      for (String network : List.of("lan", "wan")) {
+        service.putTaggedAddresses(
+            network + (isIpv6 ? "_ipv6" : "_ipv4"), address(address, service.getPort()));
+      }
+    }
+  }
+
+  private static TaggedAddress address(String address, int port) {
+    return TaggedAddress.newBuilder().setAddress(address).setPort(port).build();
+  }
+
+  /** Of two checks with one id, the last one applies. */
   private static List<CheckDefinition> checks(ConsulJson fields, String id, String name) {
     List<ConsulJson> all =
         Stream.concat(fields.object("Check").stream(), fields.objects("Checks").stream())
-            .filter(check -> !check.names().isEmpty())
+            .filter(check -> !check.isEmpty())
             .toList();
-    var checks = new ArrayList<CheckDefinition>();
-    var ids = new HashSet<String>();
+    var checks = new LinkedHashMap<String, CheckDefinition>();
     for (int i = 0; i < all.size(); i++) {
       String defaultId = "service:" + id + (all.size() > 1 ? ":" + (i + 1) : "");
       var check = CheckDefinition.of(all.get(i), defaultId, "Service '%s' check".formatted(name));
-      if (!ids.add(check.id())) {
-        throw new HttpError(
-            HttpError.BAD_REQUEST, "two checks have the id '%s'".formatted(check.id()));
-      }
-      checks.add(check);
+      checks.put(check.id(), check);
     }
-    return List.copyOf(checks);
+    return List.copyOf(checks.values());
+  }
+
+  String id() {
+    return service.getId();
+  }
+
+  /** Returns the id of the sidecar, if the registration has one. */
+  Optional<String> sidecarId() {
+    return sidecarFields().map(it -> id() + SIDECAR_SUFFIX);
+  }
+
+  private Optional<ConsulJson> sidecarFields() {
+    return fields.object("Connect").flatMap(it -> it.object("SidecarService"));
   }
 
   /**
-   * Returns the instance to register. Its id begins with the name of the host, because service ids
-   * in Consul are unique per host only.
+   * Returns the proxy of a service mesh that the registration includes, with Consul's defaults. It
+   * is registered as a plain service.
    *
-   * @param maintenance reason of the maintenance mode; empty when it is off
-   * @throws dev.rollcall.client.RegistryException.InvalidRequest when the registry would refuse it
+   * @param freePort returns the port for a sidecar without one
    */
-  ServiceInstance instance(Host host, Optional<String> maintenance) {
-    boolean isTls = "true".equalsIgnoreCase(meta.get("secure"));
-    var instance =
-        ServiceInstance.builder(name)
-            .id(host.name() + ":" + id)
-            .endpoint(
-                new Endpoint(
-                    "main",
-                    protocol(isTls),
-                    address.isEmpty() ? host.address() : address,
-                    port == 0 ? NO_PORT : port,
-                    isTls))
-            .locality(new Locality("", meta.getOrDefault("zone", host.zone()), ""))
-            .weight(Math.min(InstanceRules.WEIGHT_MAX, weight * ServiceInstance.WEIGHT_DEFAULT))
-            .status(maintenance.isEmpty() ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE);
-    String version = meta.getOrDefault("version", "");
-    if (version.length() <= VERSION_CHARACTERS_MAX) {
-      instance.version(version);
-    }
-    meta.forEach(instance::metadata);
-    tags.stream()
-        .distinct()
-        .filter(Registration::isTag)
-        .limit(InstanceRules.TAGS_MAX)
-        .forEach(instance::tag);
-    return instance.metadata(ConsulMetadata.KEY, fields(maintenance).toString()).build();
+  Optional<Registration> sidecar(IntSupplier freePort) {
+    return sidecarFields()
+        .map(given -> {
+          ConsulJson sidecar =
+              given
+                  .with("ID", new JsonPrimitive(id() + SIDECAR_SUFFIX))
+                  .with(
+                      "Proxy",
+                      proxy(given.object("Proxy").orElse(new ConsulJson(new JsonObject()))))
+                  .withDefault("Name", service.getName() + SIDECAR_SUFFIX)
+                  .withDefault("Kind", "connect-proxy")
+                  .withDefault("Address", service.getAddress())
+                  .withDefault("Tags", fields.get("Tags"))
+                  .withDefault("Meta", fields.get("Meta"));
+          if (!sidecar.has("Port")) {
+            sidecar = sidecar.with("Port", new JsonPrimitive(freePort.getAsInt()));
+          }
+          return of(
+              sidecar.has("Check")
+                  ? sidecar
+                  : sidecar.withDefault("Checks", sidecarChecks(sidecar)));
+        });
   }
 
-  private String protocol(boolean isTls) {
-    boolean isHttp = checks.stream().anyMatch(it -> it.check().probe() instanceof Probe.Http);
-    boolean isGrpc = checks.stream().anyMatch(it -> it.check().probe() instanceof Probe.Grpc);
-    return isHttp || isTls ? "http" : isGrpc ? "grpc" : "tcp";
+  private JsonObject proxy(ConsulJson given) {
+    return given
+        .withDefault("DestinationServiceName", service.getName())
+        .withDefault("DestinationServiceID", id())
+        .withDefault("LocalServiceAddress", LOOPBACK)
+        .withDefault("LocalServicePort", new JsonPrimitive(service.getPort()))
+        .json();
   }
 
-  /** Returns the {@link ConsulMetadata}: only fields that cannot be derived from the instance. */
-  private JsonObject fields(Optional<String> maintenance) {
-    var fields = new JsonObject();
-    fields.addProperty(ConsulMetadata.ID, id);
-    if (tags.size() > InstanceRules.TAGS_MAX || !tags.stream().allMatch(Registration::isTag)) {
-      var all = new JsonArray();
-      tags.forEach(all::add);
-      fields.add(ConsulMetadata.TAGS, all);
-    }
-    if (port == 0) {
-      fields.addProperty(ConsulMetadata.PORT, port);
-    }
-    if (taggedAddresses != null) {
-      fields.add(ConsulMetadata.ADDRESSES, taggedAddresses);
-    }
-    maintenance.ifPresent(reason -> fields.addProperty(ConsulMetadata.MAINTENANCE, reason));
-    return fields;
-  }
-
-  /** Returns whether an instance can have a tag. */
-  private static boolean isTag(String text) {
-    return InstanceRules.tags(List.of(text)).isEmpty()
-        && RegistrationRules.tags(List.of(text)).isEmpty();
+  private JsonArray sidecarChecks(ConsulJson sidecar) {
+    var listening = new JsonObject();
+    listening.addProperty("Name", "Connect Sidecar Listening");
+    listening.addProperty(
+        "TCP",
+        "[%s]:%d"
+            .formatted(sidecar.has("Address") ? sidecar.text("Address") : LOOPBACK, port(sidecar)));
+    listening.addProperty("Interval", "10s");
+    var alias = new JsonObject();
+    alias.addProperty("Name", "Connect Sidecar Aliasing " + id());
+    alias.addProperty("AliasService", id());
+    var checks = new JsonArray();
+    checks.add(listening);
+    checks.add(alias);
+    return checks;
   }
 }

@@ -16,9 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -40,13 +44,6 @@ public final class LocalServer implements AutoCloseable {
   /** Limit on open connections; further ones wait. */
   private static final int CONNECTIONS_MAX = 2_000;
 
-  /**
-   * Names of this host for local programs and containers. Requests with another domain name may
-   * come from web pages.
-   */
-  private static final Pattern OWN_NAME =
-      Pattern.compile("(?i)(?:.*\\.)?localhost|[a-z0-9_-]+|[0-9.]+|\\[?[0-9a-f:.]+]?");
-
   private final Server server;
   private final ServerConnector connector;
 
@@ -56,7 +53,7 @@ public final class LocalServer implements AutoCloseable {
    * @param option name of the option with its address
    * @param manual page that describes the paths
    * @param idleTimeout idle timeout of connections
-   * @param routes requests that the agent handles itself
+   * @param routes requests that the agent handles itself; the first path that matches applies
    * @param isProxied whether {@code proxy} proxies a path
    * @param errorFormat writes errors
    */
@@ -81,7 +78,7 @@ public final class LocalServer implements AutoCloseable {
     TextResponse response(int status, String message);
   }
 
-  private LocalServer(InetSocketAddress at, Service service) {
+  private LocalServer(InetSocketAddress at, OwnNames names, Service service) {
     server = new Server(new VirtualThreadPool());
     var configuration = new HttpConfiguration();
     configuration.setSendServerVersion(false);
@@ -93,16 +90,18 @@ public final class LocalServer implements AutoCloseable {
     connector.setIdleTimeout(service.idleTimeout().toMillis());
     server.addConnector(connector);
     server.addBean(new NetworkConnectionLimit(CONNECTIONS_MAX, server));
-    server.setHandler(new Dispatcher(at.getHostString(), service));
+    server.setHandler(new Dispatcher(at.getHostString(), names, service));
   }
 
   /**
    * Binds the port and serves it.
    *
+   * @param names accepted in addition to the name in the address
    * @throws IOException when the port cannot be bound
    */
-  public static LocalServer start(InetSocketAddress at, Service service) throws IOException {
-    var started = new LocalServer(at, service);
+  public static LocalServer start(InetSocketAddress at, OwnNames names, Service service)
+      throws IOException {
+    var started = new LocalServer(at, names, service);
     try {
       started.server.start();
       return started;
@@ -132,11 +131,13 @@ public final class LocalServer implements AutoCloseable {
   /** Handles the agent's own routes, and proxies other requests. */
   private static final class Dispatcher extends Handler.Wrapper {
     private final String name;
+    private final OwnNames names;
     private final Service service;
 
-    Dispatcher(String name, Service service) {
+    Dispatcher(String name, OwnNames names, Service service) {
       super(service.proxy());
       this.name = name;
+      this.names = names;
       this.service = service;
     }
 
@@ -165,13 +166,16 @@ public final class LocalServer implements AutoCloseable {
      */
     private void requireOwnName(Request request) {
       String requestedName = Objects.requireNonNullElse(Request.getServerName(request), name);
-      boolean isOwn =
-          requestedName.equalsIgnoreCase(name) || OWN_NAME.matcher(requestedName).matches();
-      if (!isOwn || request.getHeaders().contains(HttpHeader.ORIGIN)) {
+      if (request.getHeaders().contains(HttpHeader.ORIGIN)) {
         throw new HttpError(
             HttpError.FORBIDDEN,
-            "only programs on this host may use this port: send the request "
-                + "to localhost, without Origin");
+            "only programs on this host may use this port: send the request without Origin");
+      }
+      if (!requestedName.equalsIgnoreCase(name) && !names.contains(requestedName)) {
+        throw new HttpError(
+            HttpError.FORBIDDEN,
+            "only programs on this host may use this port: send the request to localhost, "
+                + "or add '%s' to the agent's --allowed-names".formatted(requestedName));
       }
     }
 
@@ -182,18 +186,48 @@ public final class LocalServer implements AutoCloseable {
         segments.add(decoded(segment));
       }
       String method = request.getMethod().equals("HEAD") ? "GET" : request.getMethod();
-      boolean isKnown = false;
+      Optional<Route> first =
+          service.routes().stream().filter(route -> route.match(segments).isPresent()).findFirst();
+      if (first.isEmpty()) {
+        return unknownPath(request);
+      }
+      var methods = new TreeSet<String>();
       for (Route route : service.routes()) {
-        Optional<List<String>> parts = route.match(segments);
-        isKnown |= parts.isPresent();
-        if (parts.isPresent() && route.method().equals(method)) {
-          return route.handler().handle(new Call(parts.get(), query(request), body(request)));
+        if (route.path().equals(first.get().path())) {
+          if (route.method().equals(method)) {
+            List<String> parts = route.match(segments).orElseThrow();
+            return route
+                .handler()
+                .handle(new Call(parts, query(request), request.getHeaders(), body(request)));
+          }
+          methods.add(route.method());
         }
       }
-      throw isKnown
-          ? new HttpError(405, "%s does not support %s".formatted(path, request.getMethod()))
-          : new HttpError(
-              HttpError.NOT_FOUND, "there is no %s: see %s".formatted(path, service.manual()));
+      return otherMethod(request, methods);
+    }
+
+    /** Redirects a path with repeated slashes, as an address with a slash at its end causes. */
+    private TextResponse unknownPath(Request request) {
+      HttpURI uri = request.getHttpURI();
+      if (!uri.getPath().contains("//")) {
+        throw new HttpError(
+            HttpError.NOT_FOUND,
+            "there is no %s: see %s".formatted(uri.getPath(), service.manual()));
+      }
+      // Browsers read a backslash as a slash, and two slashes as the start of a host.
+      String path = uri.getPath().replaceAll("/+", "/").replace("\\", "%5C");
+      return new TextResponse(HttpStatus.MOVED_PERMANENTLY_301, "text/plain", "")
+          .with("Location", uri.getQuery() == null ? path : path + "?" + uri.getQuery());
+    }
+
+    private TextResponse otherMethod(Request request, Set<String> methods) {
+      String message =
+          "%s does not support %s".formatted(request.getHttpURI().getPath(), request.getMethod());
+      TextResponse response =
+          HttpMethod.OPTIONS.is(request.getMethod())
+              ? TextResponse.text("text/plain", "")
+              : service.errorFormat().response(HttpStatus.METHOD_NOT_ALLOWED_405, message);
+      return response.with("Allow", "OPTIONS," + String.join(",", methods));
     }
 
     /**

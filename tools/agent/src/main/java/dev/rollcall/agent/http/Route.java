@@ -3,6 +3,7 @@ package dev.rollcall.agent.http;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.util.Fields;
 
 /**
@@ -17,10 +18,15 @@ public record Route(String method, String path, Handler handler) {
    *
    * @param parts variable segments of the path, in order
    */
-  public record Call(List<String> parts, Fields query, String body) {
+  public record Call(List<String> parts, Fields query, HttpFields headers, String body) {
     /** Returns the value of a query parameter. */
     public Optional<String> parameter(String name) {
       return Optional.ofNullable(query.getValue(name)).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns whether the query has a parameter, with or without a value. */
+    public boolean has(String name) {
+      return query.get(name) != null;
     }
   }
 
@@ -33,7 +39,7 @@ public record Route(String method, String path, Handler handler) {
 
   /** Returns the variable segments of a path; empty when the path does not match. */
   Optional<List<String>> match(List<String> segments) {
-    List<String> pattern = List.of(path.substring(1).split("/"));
+    List<String> pattern = List.of(path.substring(1).split("/", -1));
     boolean hasRest = pattern.getLast().endsWith("...}");
     if (hasRest ? pattern.size() > segments.size() : pattern.size() != segments.size()) {
       return Optional.empty();

@@ -7,7 +7,9 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
@@ -16,13 +18,20 @@ import org.eclipse.jetty.util.Callback;
 /**
  * An HTTP response.
  *
+ * @param headers headers other than type and length
  * @param body the parts of a text in UTF-8; never changed, so that responses can share them
  */
-public record TextResponse(int status, String type, List<byte[]> body) {
+public record TextResponse(
+    int status, String type, Map<String, String> headers, List<byte[]> body) {
   public static final String JSON = "application/json";
 
   private static final Gson GSON =
       new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
+
+  /** Creates a response without further headers. */
+  public TextResponse(int status, String type, List<byte[]> body) {
+    this(status, type, Map.of(), body);
+  }
 
   /** Creates a response with a text. */
   public TextResponse(int status, String type, String body) {
@@ -49,9 +58,17 @@ public record TextResponse(int status, String type, List<byte[]> body) {
     return new TextResponse(204, JSON, "");
   }
 
+  /** Returns a copy with another header. */
+  public TextResponse with(String header, String value) {
+    var all = new HashMap<>(headers);
+    all.put(header, value);
+    return new TextResponse(status, type, Map.copyOf(all), body);
+  }
+
   /** Sends the response. */
   public void write(Response response, Callback callback) {
     response.setStatus(status);
+    headers.forEach(response.getHeaders()::put);
     long length = body.stream().mapToLong(part -> part.length).sum();
     if (length > 0) {
       response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);

@@ -1,5 +1,6 @@
 package dev.rollcall.agent.registry;
 
+import dev.rollcall.v1.HealthCheck;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -10,6 +11,7 @@ public final class Host {
   private final String zone;
   private final List<Runnable> moveListeners = new CopyOnWriteArrayList<>();
   private volatile String address;
+  private volatile List<HealthCheck> checks = List.of();
 
   /** Creates a host; the accessors describe the parameters. */
   public Host(String name, String address, boolean isAddressConfigured, String zone) {
@@ -37,6 +39,24 @@ public final class Host {
   /** The zone of the host; empty without one. */
   public String zone() {
     return zone;
+  }
+
+  /** The checks of the whole host. */
+  List<HealthCheck> checks() {
+    return checks;
+  }
+
+  void setChecks(List<HealthCheck> latest) {
+    checks = List.copyOf(latest);
+  }
+
+  /** Returns the host as the registry records it, without leases. */
+  public dev.rollcall.v1.Host message() {
+    var message = dev.rollcall.v1.Host.newBuilder().setName(name).setAddress(address);
+    if (!zone.isEmpty()) {
+      message.putMetadata("zone", zone);
+    }
+    return message.addAllChecks(checks).build();
   }
 
   /** Adds a listener that runs after each change of the address. */

@@ -159,9 +159,22 @@ final class HostLeases {
         return lease.getKey();
       }
     }
+    return grant(1);
+  }
+
+  /**
+   * Returns the leases of this agent, and grants one if there is none.
+   *
+   * @throws RegistryException when it cannot be granted
+   */
+  synchronized List<Long> own() {
+    return own.isEmpty() ? List.of(grant(0)) : List.copyOf(own.keySet());
+  }
+
+  private long grant(int instances) {
     long id = registry.grant(ttl);
     registry.keep(id, this::lose);
-    own.put(id, 1);
+    own.put(id, instances);
     isSaved = false;
     boolean unused = save(); // the next round repeats it
     return id;

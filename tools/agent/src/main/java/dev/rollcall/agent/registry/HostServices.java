@@ -5,7 +5,7 @@ import dev.rollcall.agent.check.CheckResult;
 import dev.rollcall.agent.check.Checks;
 import dev.rollcall.agent.check.Health;
 import dev.rollcall.agent.check.TtlReports;
-import dev.rollcall.agent.registry.Registrar.Desired;
+import dev.rollcall.v1.HealthCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -207,6 +207,16 @@ public final class HostServices implements OfferListener {
     return registrar.isRegistered(key);
   }
 
+  /** Sets the checks of the whole host. While one is critical, no service of the host is UP. */
+  public void setHostChecks(List<HealthCheck> hostChecks) {
+    registrar.setHostChecks(hostChecks);
+  }
+
+  /** Waits until the registry has all changes so far, but not while it is unreachable. */
+  public void awaitRegistry(Duration timeout) throws InterruptedException {
+    registrar.awaitRegistry(timeout);
+  }
+
   /** Returns all offers with their states. */
   public synchronized List<ServiceStatus> statuses() {
     return List.copyOf(offers.values());
@@ -252,7 +262,12 @@ public final class HostServices implements OfferListener {
     } else {
       registrar.setDesired(
           offer.key(),
-          new Desired(offer.instance(), state != State.DOWN, cause, state == State.LEAVING));
+          new Desired(
+              offer.instance(),
+              state != State.DOWN,
+              cause,
+              state == State.LEAVING,
+              offer.description()));
     }
     checked(offer.key());
   }

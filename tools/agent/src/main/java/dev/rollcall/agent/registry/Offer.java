@@ -10,8 +10,10 @@ import java.util.Optional;
  *
  * @param instance instance to register
  * @param check health check of the service; empty without one
+ * @param description empty unless the service was registered through Consul's interface
  */
-public record Offer(ServiceInstance instance, Optional<Check> check) {
+public record Offer(
+    ServiceInstance instance, Optional<Check> check, Optional<Description> description) {
   /**
    * Checks the rules for new registrations.
    *
@@ -19,6 +21,11 @@ public record Offer(ServiceInstance instance, Optional<Check> check) {
    */
   public Offer {
     instance.requireRegistrable();
+  }
+
+  /** Creates an offer without a description. */
+  public Offer(ServiceInstance instance, Optional<Check> check) {
+    this(instance, check, Optional.empty());
   }
 
   /** The key of an offer. Ignores the case of the service. */

@@ -1,10 +1,12 @@
 package dev.rollcall.agent.registry;
 
-import dev.rollcall.client.InstanceStatus;
+import dev.rollcall.agent.registry.LastRequest.Outcome;
 import dev.rollcall.client.Reason;
 import dev.rollcall.client.RegistryClient;
 import dev.rollcall.client.RegistryException;
 import dev.rollcall.client.ServiceInstance;
+import dev.rollcall.v1.HealthCheck;
+import dev.rollcall.wire.consul.CheckStatuses;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -16,8 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -41,11 +42,6 @@ public final class Registrar implements Runnable {
   /** The highest number of concurrent requests. */
   static final int REQUESTS_MAX = 32;
 
-  /** The metadata key for the cause of a failure or a warning. */
-  static final String CAUSE = "check";
-
-  private static final int CAUSE_CHARACTERS_MAX = 1_000;
-
   /** Reasons for which all other requests would fail too. */
   private static final Set<Reason> UNREACHABLE_REASONS =
       EnumSet.of(Reason.NO_QUORUM, Reason.NOT_READY, Reason.UNREACHABLE, Reason.OUTCOME_UNKNOWN);
@@ -54,18 +50,20 @@ public final class Registrar implements Runnable {
       "if both run, start one agent with another --host-name, or change the id of one service";
 
   private static final Duration GRACE = Duration.ofMinutes(5);
-  private static final long RETRY_MILLIS = 1_000;
+  private static final Duration RETRY = Duration.ofSeconds(1);
 
   /** The interval of checks for other hosts that have registered the same instances. */
-  private static final long OWNER_CHECK_SECONDS = 30;
+  private static final Duration OWNER_CHECK = Duration.ofSeconds(30);
 
   private final Registry registry;
+  private final Host host;
   private final HostLeases leases;
+  private final HostRecord hostRecord;
   private final LongSupplier nanoTime;
   private final Consumer<String> log;
 
   private final Map<Offer.Key, Desired> desired = new ConcurrentHashMap<>();
-  private final Semaphore changes = new Semaphore(0);
+  private final Rounds rounds = new Rounds();
 
   /** Whether the last lookup failed. */
   private volatile boolean isLookupFailing;
@@ -102,80 +100,6 @@ public final class Registrar implements Runnable {
   private record Change(Offer.Key key, @Nullable Desired next) {}
 
   /**
-   * The desired state of an offer in the registry.
-   *
-   * @param cause cause of the failure or the warning; empty without one
-   * @param isLeaving whether the service is about to stop and gets no new requests
-   */
-  public record Desired(ServiceInstance instance, boolean isUp, String cause, boolean isLeaving) {
-    private ServiceInstance registered() {
-      if (isUp && cause.isEmpty()) {
-        return instance;
-      }
-      var sent = instance.toBuilder().status(isUp ? instance.status() : InstanceStatus.DOWN);
-      if (cause.isEmpty()) {
-        return sent.build();
-      }
-      ServiceInstance without = sent.build();
-      try {
-        return sent.metadata(CAUSE, shortened(cause)).build();
-      } catch (RegistryException.InvalidRequest e) {
-        return without; // its own metadata leaves no room
-      }
-    }
-
-    private static String shortened(String cause) {
-      int end = Math.min(cause.length(), CAUSE_CHARACTERS_MAX);
-      return cause.substring(0, end - (Character.isHighSurrogate(cause.charAt(end - 1)) ? 1 : 0));
-    }
-  }
-
-  /** The state of an offer in the registry. */
-  private enum Outcome {
-    /** A request may or may not have been executed. */
-    UNCONFIRMED,
-    /** The registry has the offer as sent. */
-    CONFIRMED,
-    /**
-     * The lease was lost. The offer is registered again, unless another host has registered the
-     * instance since.
-     */
-    LEASE_LOST,
-    /** The registry refused the offer; no further attempt until the offer changes. */
-    REFUSED,
-    /**
-     * Another host has registered the instance. This host registers it again only after it is gone.
-     */
-    OWNED_BY_OTHER
-  }
-
-  /**
-   * The last request for an offer.
-   *
-   * @param leaseId lease of the registered instance; 0 if this host has none
-   */
-  private record LastRequest(Desired sent, long leaseId, Outcome outcome) {
-    private boolean isDifferent(Desired next) {
-      return switch (outcome) {
-        case UNCONFIRMED, LEASE_LOST -> true;
-        case CONFIRMED -> !sent.equals(next);
-        case REFUSED, OWNED_BY_OTHER -> !sent.instance.equals(next.instance);
-      };
-    }
-
-    /**
-     * Returns whether the registered instance can be updated; one that has left is registered
-     * again.
-     */
-    private boolean canBeUpdatedTo(Desired next) {
-      return outcome == Outcome.CONFIRMED
-          && leaseId != 0
-          && sent.instance.equals(next.instance)
-          && !sent.isLeaving;
-    }
-  }
-
-  /**
    * Creates a registrar.
    *
    * @param endpoints returns the configured nodes
@@ -185,22 +109,26 @@ public final class Registrar implements Runnable {
   public Registrar(
       RegistryClient client,
       Supplier<List<String>> endpoints,
+      Host host,
       Duration ttl,
       LeaseFile file,
       Consumer<String> log) {
-    this(new Registry.OfClient(client, endpoints), ttl, file, System::nanoTime, log);
+    this(new Registry.OfClient(client, endpoints), host, ttl, file, System::nanoTime, log);
   }
 
   Registrar(
       Registry registry,
+      Host host,
       Duration ttl,
       LeaseFile file,
       LongSupplier nanoTime,
       Consumer<String> log) {
     this.registry = registry;
+    this.host = host;
     this.nanoTime = nanoTime;
     this.log = log;
-    leases = new HostLeases(registry, ttl, file, changes::release, log);
+    leases = new HostLeases(registry, ttl, file, rounds::request, log);
+    hostRecord = new HostRecord(host, registry, leases, nanoTime, log);
     takeoverDeadlineNanos = nanoTime.getAsLong() + TAKEOVER_TIMEOUT.toNanos();
   }
 
@@ -212,30 +140,73 @@ public final class Registrar implements Runnable {
     boolean unused = leases.save();
   }
 
+  /**
+   * Takes a lease and looks an instance up, so that the first service is registered as fast as
+   * later ones. Blocks until a node responds or the requests time out.
+   */
+  public void prepare() {
+    try {
+      var unusedLeases = leases.own();
+      var unused =
+          registry.registered(
+              ServiceInstance.builder("rollcall-agent")
+                  .id("none")
+                  .endpoint("main", "tcp", "localhost", 1)
+                  .build());
+    } catch (RegistryException e) {
+      return; // the first round reports it
+    }
+  }
+
+  /**
+   * Tells the registry that the agent stops in order. The services stay until their leases expire,
+   * and are then removed for Consul's clients too.
+   */
+  public void leave() {
+    try {
+      hostRecord.leave();
+    } catch (RegistryException e) {
+      log.accept("the registry may take this stop for a failure of the host: " + e.getMessage());
+    }
+  }
+
+  /** Waits until the registry has all changes so far, but not while it is unreachable. */
+  public void awaitRegistry(Duration timeout) throws InterruptedException {
+    rounds.awaitEnd(timeout);
+  }
+
+  /** Sets the checks of the whole host. */
+  void setHostChecks(List<HealthCheck> checks) {
+    if (!checks.equals(host.checks())) {
+      host.setChecks(checks);
+      rounds.request();
+    }
+  }
+
   /** Records that all services that existed at the start have a desired state. */
   void complete() {
     isComplete = true;
-    changes.release();
+    rounds.request();
   }
 
   /** Sets the desired state of an offer. */
-  public void setDesired(Offer.Key key, Desired state) {
+  void setDesired(Offer.Key key, Desired state) {
     if (!state.equals(desired.put(key, state))) {
-      changes.release();
+      rounds.request();
     }
   }
 
   /** Removes an offer. */
   public void remove(Offer.Key key) {
     if (desired.remove(key) != null) {
-      changes.release();
+      rounds.request();
     }
   }
 
   /** Returns whether the registry has the latest state of an offer. */
   boolean isRegistered(Offer.Key key) {
     LastRequest last = lastRequests.get(key);
-    return last != null && last.leaseId != 0 && last.outcome == Outcome.CONFIRMED;
+    return last != null && last.leaseId() != 0 && last.outcome() == Outcome.CONFIRMED;
   }
 
   /**
@@ -258,15 +229,17 @@ public final class Registrar implements Runnable {
   @Override
   public void run() {
     try {
-      while (true) {
-        if (synchronizeRegistry()) {
-          if (!changes.tryAcquire(OWNER_CHECK_SECONDS, TimeUnit.SECONDS)) {
-            checkOwners();
-          }
+      long ownerCheckNanos = nanoTime.getAsLong() + OWNER_CHECK.toNanos();
+      while (!Thread.currentThread().isInterrupted()) {
+        rounds.begin();
+        boolean isDone = synchronizeRegistry();
+        rounds.end(isUnreachable);
+        if (isDone && nanoTime.getAsLong() - ownerCheckNanos >= 0) {
+          checkOwners();
+          ownerCheckNanos = nanoTime.getAsLong() + OWNER_CHECK.toNanos();
         } else {
-          boolean unused = changes.tryAcquire(RETRY_MILLIS, TimeUnit.MILLISECONDS);
+          rounds.awaitRequest(isDone ? HostRecord.RETRY : RETRY);
         }
-        changes.drainPermits();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -280,15 +253,17 @@ public final class Registrar implements Runnable {
   void checkOwners() {
     try {
       lastRequests.replaceAll((key, last) -> {
-        if (last.outcome == Outcome.CONFIRMED && last.leaseId != 0 && !last.sent.isLeaving) {
+        if (last.outcome() == Outcome.CONFIRMED
+            && last.leaseId() != 0
+            && !last.sent().isLeaving()) {
           return hasOtherOwner(key, last)
-              ? new LastRequest(last.sent, 0, Outcome.OWNED_BY_OTHER)
+              ? new LastRequest(last.sent(), 0, Outcome.OWNED_BY_OTHER)
               : last;
         }
         boolean isFree =
-            last.outcome == Outcome.OWNED_BY_OTHER
-                && registry.registered(last.sent.instance).isEmpty();
-        return isFree ? new LastRequest(last.sent, 0, Outcome.LEASE_LOST) : last;
+            last.outcome() == Outcome.OWNED_BY_OTHER
+                && registry.registered(last.sent().instance()).isEmpty();
+        return isFree ? new LastRequest(last.sent(), 0, Outcome.LEASE_LOST) : last;
       });
     } catch (RegistryException e) {
       return; // the next check finds them
@@ -299,8 +274,8 @@ public final class Registrar implements Runnable {
   private boolean hasOtherOwner(Offer.Key key, LastRequest last) {
     Optional<ServiceInstance> other =
         registry
-            .registered(last.sent.instance)
-            .filter(it -> it.registered().leaseId() != last.leaseId);
+            .registered(last.sent().instance())
+            .filter(it -> it.registered().leaseId() != last.leaseId());
     other.ifPresent(it ->
         logProblem(
             key,
@@ -340,8 +315,12 @@ public final class Registrar implements Runnable {
     if (!leases.save()) {
       extendTakeover();
     }
-    Round round = nextRound();
-    send(round);
+    var round = new Round();
+    forgetLostLeases();
+    if (recordHost(round)) {
+      addChanges(round);
+      send(round);
+    }
     RegistryException unreachable = round.unreachable;
     if (unreachable != null && !isUnreachable) {
       log.accept(
@@ -358,27 +337,45 @@ public final class Registrar implements Runnable {
     return isTakenOver && leases.save() && !round.hasFailure;
   }
 
-  private Round nextRound() {
+  private void forgetLostLeases() {
     leases.begin(lastRequests.values().stream().map(LastRequest::leaseId).toList());
     lastRequests.replaceAll((key, each) ->
-        each.leaseId == 0 || leases.isOwn(each.leaseId)
-            ? each
-            : new LastRequest(each.sent, each.leaseId, Outcome.LEASE_LOST));
+        each.leaseId() == 0 || leases.isOwn(each.leaseId()) ? each : each.with(Outcome.LEASE_LOST));
+  }
+
+  /** Updates the record of the host; returns whether services can be registered. */
+  private boolean recordHost(Round round) {
+    try {
+      if (hostRecord.begin()) {
+        lastRequests.replaceAll((key, each) ->
+            each.canBeUpdatedTo(each.sent()) && each.sent().description().isPresent()
+                ? each.with(Outcome.UNCONFIRMED)
+                : each);
+      }
+      round.hasResponse = hostRecord.isRecorded();
+    } catch (RegistryException e) {
+      failed(round, "the host cannot be recorded", e);
+    }
+    return round.unreachable == null;
+  }
+
+  private void addChanges(Round round) {
+    Optional<HealthCheck> critical =
+        host.checks().stream().filter(CheckStatuses::isCritical).findFirst();
     var missing = new LinkedHashMap<Offer.Key, Change>();
     for (Offer.Key key : lastRequests.keySet()) {
       if (!desired.containsKey(key)) {
         missing.put(key, new Change(key, null));
       }
     }
-    desired.forEach((key, next) -> {
+    desired.forEach((key, own) -> {
+      Desired next = critical.map(own::during).orElse(own);
       LastRequest last = lastRequests.get(key);
       if (last == null || last.isDifferent(next)) {
         missing.put(key, new Change(key, next));
       }
     });
-    var round = new Round();
     round.missing.addAll(missing.values());
-    return round;
   }
 
   /** Sends the first request alone, since it shows whether the registry is reachable. */
@@ -418,51 +415,65 @@ public final class Registrar implements Runnable {
       lastRequests.remove(change.key);
       round.hasFailure = true;
     } catch (RegistryException e) {
-      round.hasFailure = true;
-      // Ended services count towards the limit of a namespace until the takeover removes them.
-      if (!(e instanceof RegistryException.Refused) && e.reason() != Reason.NAMESPACE_FULL) {
-        extendTakeover();
-      }
-      if (UNREACHABLE_REASONS.contains(e.reason())) {
-        round.unreachable = e;
+      failed(round, name(change.key), e);
+      if (round.unreachable != null) {
         return false;
       }
-      logProblem(change.key, String.valueOf(e.getMessage()));
     }
     round.hasResponse = true;
     return true;
+  }
+
+  private void failed(Round round, String subject, RegistryException failure) {
+    round.hasFailure = true;
+    // Ended services count towards the limit of a namespace until the takeover removes them.
+    if (!(failure instanceof RegistryException.Refused)
+        && failure.reason() != Reason.NAMESPACE_FULL) {
+      extendTakeover();
+    }
+    if (UNREACHABLE_REASONS.contains(failure.reason())) {
+      round.unreachable = failure;
+    } else {
+      logOnce(subject + ": " + failure.getMessage());
+    }
   }
 
   private void extendTakeover() {
     takeoverDeadlineNanos = nanoTime.getAsLong() + TAKEOVER_TIMEOUT.toNanos();
   }
 
-  /** Revokes the leases of the previous agent when it is time; returns whether they are gone. */
+  /**
+   * Removes what an earlier agent has left, when it is time; returns whether nothing is left to do.
+   */
   private boolean endTakeover(boolean isAllRegistered) {
-    if (!leases.hasInherited()) {
-      return true;
-    }
     if (!isAllRegistered && nanoTime.getAsLong() - takeoverDeadlineNanos < 0) {
-      return false;
+      return !leases.hasInherited();
     }
     try {
-      int removed = leases.revokeInherited();
       if (leases.hasInherited()) {
-        return false;
+        int removed = leases.revokeInherited();
+        if (leases.hasInherited()) {
+          return false;
+        }
+        log.accept("has taken over from the previous agent; services removed: " + removed);
       }
-      log.accept("has taken over from the previous agent; services removed: " + removed);
+      hostRecord.complete();
       return true;
     } catch (RegistryException e) {
-      String problem = "the leases of the previous agent cannot be revoked: " + e.getMessage();
-      if (problems.add(problem)) {
-        log.accept(problem);
-      }
+      logOnce("the services of the previous agent cannot be removed: " + e.getMessage());
       return false;
     }
   }
 
+  private static String name(Offer.Key key) {
+    return key.service() + "/" + key.id();
+  }
+
   private void logProblem(Offer.Key key, String message) {
-    String problem = "%s/%s: %s".formatted(key.service(), key.id(), message);
+    logOnce(name(key) + ": " + message);
+  }
+
+  private void logOnce(String problem) {
     if (problems.add(problem)) {
       log.accept(problem);
     }
@@ -472,41 +483,70 @@ public final class Registrar implements Runnable {
     LastRequest last = lastRequests.get(key);
     if (next != null) {
       lastRequests.put(
-          key, new LastRequest(next, last == null ? 0 : last.leaseId, Outcome.REFUSED));
+          key, new LastRequest(next, last == null ? 0 : last.leaseId(), Outcome.REFUSED));
     }
   }
 
   private void synchronizeRegistry(Offer.Key key, @Nullable Desired next) {
     LastRequest last = lastRequests.get(key);
-    long lease = last == null ? 0 : last.leaseId;
+    long lease = last == null ? 0 : last.leaseId();
     if (next == null) {
       if (last != null && lease != 0) {
-        registry.deregister(lease, last.sent.instance);
+        registry.deregister(lease, last.sent().instance());
       }
       lastRequests.remove(key);
-    } else if (next.isLeaving) {
+    } else if (next.isLeaving()) {
       if (lease != 0) { // otherwise it was never registered
-        registry.drain(lease, next.instance, GRACE);
+        registry.drain(lease, next.instance(), GRACE);
       }
       lastRequests.put(key, new LastRequest(next, lease, Outcome.CONFIRMED));
     } else if (last != null && last.canBeUpdatedTo(next)) {
-      if (registry.update(lease, next.registered())) {
+      if (update(key, last, next)) {
         lastRequests.put(key, new LastRequest(next, lease, Outcome.CONFIRMED));
       } else {
         hasOtherOwner(key, last);
         lastRequests.put(key, new LastRequest(next, 0, Outcome.OWNED_BY_OTHER));
       }
-    } else if (last != null && last.outcome == Outcome.LEASE_LOST && hasOtherOwner(key, last)) {
+    } else if (last != null && last.outcome() == Outcome.LEASE_LOST && hasOtherOwner(key, last)) {
       lastRequests.put(key, new LastRequest(next, 0, Outcome.OWNED_BY_OTHER));
     } else {
       if (last == null) {
-        warnOfReplacement(key, next.instance);
+        warnOfReplacement(key, next.instance());
       }
       lease = leases.isOwn(lease) ? lease : leases.reserve();
       // Set before the request, since the response may be lost.
       lastRequests.put(key, new LastRequest(next, lease, Outcome.UNCONFIRMED));
-      registry.register(lease, next.registered());
+      hostRecord.include(lease);
+      next.description().map(Description::service).ifPresent(hostRecord::describe);
+      registry.register(lease, next.registered(hostRecord.isRecorded()));
       lastRequests.put(key, new LastRequest(next, lease, Outcome.CONFIRMED));
     }
+  }
+
+  /** Sends what has changed; returns false when another host has registered the instance since. */
+  private boolean update(Offer.Key key, LastRequest last, Desired next) {
+    // If a response is lost, the registry may have either state.
+    lastRequests.put(key, last.with(Outcome.UPDATING));
+    boolean isKnown = last.outcome() == Outcome.CONFIRMED;
+    boolean isRecorded = hostRecord.isRecorded();
+    ServiceInstance before = last.sent().registered(isRecorded);
+    ServiceInstance after = next.registered(isRecorded);
+    BooleanSupplier updateInstance =
+        () ->
+            (isKnown && after.equals(before))
+                || registry.update(
+                    last.leaseId(), after, !isKnown || after.weight() != before.weight());
+    try {
+      if (!isKnown || !next.description().equals(last.sent().description())) {
+        next.description().map(Description::service).ifPresent(hostRecord::describe);
+      }
+    } catch (RegistryException e) {
+      if (!UNREACHABLE_REASONS.contains(e.reason())) {
+        // A registry that is too full for the description must still stop calls to the instance.
+        boolean unused = updateInstance.getAsBoolean();
+      }
+      throw e;
+    }
+    return updateInstance.getAsBoolean();
   }
 }

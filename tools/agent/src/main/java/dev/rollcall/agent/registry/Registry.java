@@ -1,12 +1,15 @@
 package dev.rollcall.agent.registry;
 
 import dev.rollcall.client.Consistency;
+import dev.rollcall.client.Hosts;
 import dev.rollcall.client.InstancePatch;
 import dev.rollcall.client.InstanceStatus;
 import dev.rollcall.client.Member;
+import dev.rollcall.client.NodeStatus;
 import dev.rollcall.client.RegistryClient;
 import dev.rollcall.client.RegistryException;
 import dev.rollcall.client.ServiceInstance;
+import dev.rollcall.v1.PutHostRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,16 +42,23 @@ interface Registry {
   /** Returns the id of the registry's history; empty when no node with a leader responds. */
   Optional<String> historyId();
 
+  /** Returns false if the feature level of the cluster is known to be too low for hosts. */
+  boolean mayRecordHosts();
+
+  /** Records this host, and describes services on it. */
+  void putHost(PutHostRequest request);
+
   /** Registers an instance under a lease, and replaces an existing registration. */
   void register(long leaseId, ServiceInstance instance);
 
   /**
    * Updates the status and the metadata of an instance.
    *
+   * @param withWeight whether to update the weight too, which an operator may have changed
    * @return false when it is under another lease, because another host has registered it since
    * @throws RegistryException.NotFound when it is not registered
    */
-  boolean update(long leaseId, ServiceInstance instance);
+  boolean update(long leaseId, ServiceInstance instance, boolean withWeight);
 
   /** Drains an instance, if it is under this lease. */
   void drain(long leaseId, ServiceInstance instance, Duration grace);
@@ -89,17 +99,32 @@ interface Registry {
 
     @Override
     public Optional<String> historyId() {
+      return status().map(NodeStatus::historyId);
+    }
+
+    @Override
+    public boolean mayRecordHosts() {
+      return status().map(status -> status.featureLevel() >= Hosts.FEATURE_LEVEL).orElse(true);
+    }
+
+    @Override
+    public void putHost(PutHostRequest request) {
+      client.leases().hosts().put(request);
+    }
+
+    /** Returns the status of a node with a leader; empty when none responds. */
+    private Optional<NodeStatus> status() {
       try {
-        return historyId(endpoints.get())
-            .or(() -> historyId(client.members().stream().map(Member::clientAddress).toList()));
+        return status(endpoints.get())
+            .or(() -> status(client.members().stream().map(Member::clientAddress).toList()));
       } catch (RegistryException e) {
         return Optional.empty();
       }
     }
 
     /** Asks all nodes at once, so that a dead one causes no delay. */
-    private Optional<String> historyId(List<String> nodes) {
-      var first = new CompletableFuture<Optional<String>>();
+    private Optional<NodeStatus> status(List<String> nodes) {
+      var first = new CompletableFuture<Optional<NodeStatus>>();
       var responses =
           nodes.stream()
               .filter(node -> !node.isEmpty())
@@ -109,7 +134,7 @@ interface Registry {
                       .thenAccept(status -> {
                         // A node that was left out of a recovery still has the old history.
                         if (!status.leaderId().isEmpty()) {
-                          first.complete(Optional.of(status.historyId()));
+                          first.complete(Optional.of(status));
                         }
                       }))
               .toArray(CompletableFuture<?>[]::new);
@@ -125,10 +150,11 @@ interface Registry {
     }
 
     @Override
-    public boolean update(long leaseId, ServiceInstance instance) {
+    public boolean update(long leaseId, ServiceInstance instance, boolean withWeight) {
       Optional<InstanceStatus> status = Optional.of(instance.status());
       Optional<Map<String, String>> metadata = Optional.of(instance.metadata());
-      var patch = new InstancePatch(status, OptionalInt.empty(), metadata, Optional.empty(), 0);
+      OptionalInt weight = withWeight ? OptionalInt.of(instance.weight()) : OptionalInt.empty();
+      var patch = new InstancePatch(status, weight, metadata, Optional.empty(), 0);
       Optional<ServiceInstance> own = own(leaseId, instance);
       own.ifPresent(registered -> client.operations().update(registered, patch));
       return own.isPresent();

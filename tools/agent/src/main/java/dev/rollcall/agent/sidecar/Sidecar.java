@@ -1,6 +1,7 @@
 package dev.rollcall.agent.sidecar;
 
 import dev.rollcall.agent.http.LocalServer;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.http.TextResponse;
 import dev.rollcall.agent.registry.HostServices;
 import java.io.IOException;
@@ -23,12 +24,17 @@ public final class Sidecar implements AutoCloseable {
    * @throws IOException when the port cannot be bound
    */
   public static Sidecar start(
-      InetSocketAddress at, Lookups lookups, HostServices services, Registrations registrations)
+      InetSocketAddress at,
+      OwnNames names,
+      Lookups lookups,
+      HostServices services,
+      Registrations registrations)
       throws IOException {
     var routes = new Routes(lookups, services, registrations);
     return new Sidecar(
         LocalServer.start(
             at,
+            names,
             new LocalServer.Service(
                 "--listen",
                 "/openapi.yaml",

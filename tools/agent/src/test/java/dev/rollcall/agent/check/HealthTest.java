@@ -38,6 +38,19 @@ class HealthTest {
   }
 
   @Test
+  void failuresAreWarningsBeforeTheServiceIsDown() {
+    var check =
+        new Check(
+            CHECK.probe(), CHECK.interval(), CHECK.timeout(), true, 3, 1, 2, Optional.empty());
+    Health once = Health.beginning(check).after(BAD, check, 0);
+    Health twice = once.after(BAD, check, 0);
+    assertThat(once.cause()).isEmpty();
+    assertThat(twice.isUp()).isTrue();
+    assertThat(twice.cause()).isEqualTo(BAD.cause());
+    assertThat(twice.after(BAD, check, 0).isUp()).isFalse();
+  }
+
+  @Test
   void serviceThatIsDownForTooLongIsDeregistered() {
     Health down = after(BAD);
     long minute = Duration.ofSeconds(60).toNanos();

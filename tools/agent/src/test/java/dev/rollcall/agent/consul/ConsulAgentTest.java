@@ -2,16 +2,15 @@ package dev.rollcall.agent.consul;
 
 import static dev.rollcall.agent.consul.TestHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.rollcall.agent.check.CheckResult;
 import dev.rollcall.client.Consistency;
 import dev.rollcall.client.InstanceStatus;
 import dev.rollcall.client.ServiceInstance;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,7 +80,7 @@ class ConsulAgentTest {
     await(() -> states("beat").equals("critical"));
     assertThat(get("/v1/agent/checks").toString()).contains("no database");
     put("check/warn/beat-ttl?note=slow", "");
-    await(() -> states("beat").equals("passing"));
+    await(() -> states("beat").equals("warning"));
     await(() -> states("beat").equals("critical")); // a second after the last report
     assertThat(get("/v1/agent/checks").toString()).contains("not renewed within 1s");
     put("check/pass/beat-ttl", "");
@@ -141,13 +140,13 @@ class ConsulAgentTest {
           {"TTL": "1m", "Status": "passing"},
           {"TCP": "127.0.0.1:80", "Interval": "10ms", "DeregisterCriticalServiceAfter": "200ms"}]}
         """);
-    await(() -> states("both").equals("passing"));
+    await(() -> states("both").equals("passingpassing"));
     assertThat(get("/v1/agent/checks").getAsJsonObject().keySet())
         .contains("service:scope/name:1", "service:scope/name:2");
     put("check/fail/service:scope%2Fname:1", "");
-    await(() -> states("both").equals("critical"));
+    await(() -> states("both").equals("criticalpassing"));
     put("check/pass/service:scope/name:1", "");
-    await(() -> states("both").equals("passing"));
+    await(() -> states("both").equals("passingpassing"));
     host.setProbeResult(CheckResult.bad("connection refused"));
     await(() -> !get("/v1/agent/services").getAsJsonObject().has("scope/name"));
     host.setProbeResult(CheckResult.GOOD);
@@ -168,9 +167,9 @@ class ConsulAgentTest {
     try (var next = host.afterRestart()) {
       assertThat(next.find("gone")).isEmpty();
       var once = next.find("once").orElseThrow();
-      assertThat(once.maintenance()).contains("new disk");
-      assertThat(once.state(once.registration().checks().getFirst()).status())
-          .isEqualTo(ConsulStatus.PASSING);
+      assertThat(once.checks())
+          .extracting(check -> check.message().getNotes(), LocalCheck::isCritical)
+          .containsExactly(tuple("new disk", true), tuple("", false));
     }
     put("service/deregister/once", "");
   }
@@ -191,7 +190,7 @@ class ConsulAgentTest {
   @Test
   void maintenanceIsEnabledAndDisabled() throws Exception {
     put("service/register", "{\"Name\": \"kept\", \"Port\": 80}");
-    await(() -> states("kept").equals("passing"));
+    await(() -> passing("kept").size() == 1);
     put("service/maintenance/kept?enable=true&reason=new%20disk", "");
     await(() -> passing("kept").isEmpty());
     assertThat(get("/v1/health/service/kept").toString())
@@ -216,7 +215,7 @@ class ConsulAgentTest {
             .formatted(rule));
     await(() -> passing("odd").size() == 1);
     JsonObject service = passing("odd").get(0).getAsJsonObject().getAsJsonObject("Service");
-    assertThat(service.get("Port").getAsInt()).isZero();
+    assertThat(service.has("Port")).isFalse();
     assertThat(service.getAsJsonArray("Tags").get(1).getAsString()).isEqualTo(rule);
     assertThat(service.get("TaggedAddresses").toString()).contains("grpc://10.0.0.1:9000");
     assertThat(get("/v1/catalog/services").toString()).contains("a".repeat(200));
@@ -232,11 +231,12 @@ class ConsulAgentTest {
   void invalidRequestIsRefusedInOneLine() throws Exception {
     assertThat(put("service/register", "{}")).isEqualTo("400 Missing service name");
     assertThat(put("service/register", "<x>")).startsWith("400 Request decode failed: ");
-    assertThat(put("service/register", "{\"Name\": \"a b\"}")).startsWith("400 service must");
+    assertThat(put("service/register", "{\"Name\": \"a\", \"Address\": \"0.0.0.0\"}"))
+        .startsWith("400 Invalid service address");
     assertThat(put("service/register", "{\"Name\": \"a\", \"Check\": {\"Args\": [\"ls\"]}}"))
-        .isEqualTo("400 Invalid check: 'Args' of a check is not supported");
+        .startsWith("500 Scripts are disabled");
     assertThat(put("service/register", "{\"Name\": \"a\", \"Port\": \"http\"}"))
-        .isEqualTo("400 Request decode failed: 'Port' must be a number from 0 to 65535");
+        .startsWith("400 Request decode failed: 'Port' must be a number");
     assertThat(put("check/pass/nothing", ""))
         .startsWith("404 ")
         .contains("CheckID \"nothing\" does not have associated TTL");
@@ -257,13 +257,11 @@ class ConsulAgentTest {
   }
 
   private static JsonElement get(String path) {
-    return JsonParser.parseString(TestHost.send("GET", host.agentHttp().resolve(path), "").body());
+    return host.get(path);
   }
 
   /** Returns the status and the body. */
   private static String put(String path, String body) {
-    HttpResponse<String> response =
-        TestHost.send("PUT", host.agentHttp().resolve("/v1/agent/" + path), body);
-    return response.statusCode() + " " + response.body();
+    return host.put(path, body);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rollcall.agent.http.LocalServer;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.http.TextResponse;
 import dev.rollcall.agent.registry.Nodes;
 import java.io.IOException;
@@ -92,9 +93,9 @@ class NodeProxyTest {
             Duration.ofMinutes(1),
             List.of(),
             path -> true,
-            new NodeProxy(nodes, Optional.empty()),
+            new NodeProxy("host-1", nodes, Optional.empty()),
             (status, message) -> new TextResponse(status, "text/plain", message));
-    try (var server = LocalServer.start(ANY_PORT, service)) {
+    try (var server = LocalServer.start(ANY_PORT, OwnNames.privateOnly(), service)) {
       URI agent = node(server.port());
       return TestHost.send("GET", agent.resolve("/v1/health/service/a?index=7&wait=10m"), "")
           .body();

@@ -2,11 +2,13 @@ package dev.rollcall.agent.consul;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import dev.rollcall.agent.check.Check;
-import dev.rollcall.agent.check.Check.Probe;
 import dev.rollcall.agent.check.CheckResult;
 import dev.rollcall.agent.check.Checks;
 import dev.rollcall.agent.check.TtlReports;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.registry.Host;
 import dev.rollcall.agent.registry.HostServices;
 import dev.rollcall.agent.registry.LeaseFile;
@@ -40,6 +42,7 @@ final class TestHost implements AutoCloseable {
   private final RegistryClient client;
   private final TtlReports reports = new TtlReports();
   private final Checks<Offer.Key> checks = new Checks<>(this::probe);
+  private final Registrar registrar;
   private final Thread registrarThread;
   private final ConsulAgent agent;
 
@@ -55,14 +58,14 @@ final class TestHost implements AutoCloseable {
             "--peer-listen=127.0.0.1:0",
             "--http-listen=127.0.0.1:0");
     client = RegistryClient.builder().endpoints(node.clientAddress().toString()).build();
-    var registrar = registrar();
+    registrar = registrar();
     registrarThread = new Thread(registrar);
     registrarThread.start();
     URI http = nodeHttp();
     agent =
         ConsulAgent.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            host,
+            new OwnNames(() -> List.of("consul.example.com")),
             consulServices(registrar),
             () -> List.of(http),
             Optional.empty());
@@ -70,7 +73,7 @@ final class TestHost implements AutoCloseable {
 
   private Registrar registrar() {
     var file = new LeaseFile(directory.resolve("leases"), host, line -> {});
-    return new Registrar(client, List::of, Duration.ofSeconds(15), file, line -> {});
+    return new Registrar(client, List::of, host, Duration.ofSeconds(15), file, line -> {});
   }
 
   private ConsulServices consulServices(Registrar registrar) throws IOException {
@@ -79,9 +82,8 @@ final class TestHost implements AutoCloseable {
         directory.resolve("consul"),
         host,
         services,
-        reports,
         this::probe,
-        Duration.ZERO,
+        new ConsulServices.Times(Duration.ZERO, Duration.ofHours(1)),
         line -> {});
   }
 
@@ -90,15 +92,22 @@ final class TestHost implements AutoCloseable {
     return consulServices(registrar());
   }
 
-  private CheckResult probe(Check check) throws InterruptedException {
-    return check.probe() instanceof Probe.Renewal(String key, Duration ttl)
-        ? reports.await(key, ttl)
-        : probeResult;
+  private CheckResult probe(Check check) {
+    return probeResult;
   }
 
   /** Sets the result of HTTP and TCP checks. */
   void setProbeResult(CheckResult result) {
     probeResult = result;
+  }
+
+  /** Waits until the registry has all changes of the agent. */
+  void awaitRegistry() {
+    try {
+      registrar.awaitRegistry(Duration.ofNanos(TIMEOUT_NANOS));
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   void moveTo(String address) {
@@ -115,6 +124,17 @@ final class TestHost implements AutoCloseable {
 
   URI agentHttp() {
     return URI.create("http://127.0.0.1:" + agent.port());
+  }
+
+  /** Returns the JSON at a path of the agent. */
+  JsonElement get(String path) {
+    return JsonParser.parseString(send("GET", agentHttp().resolve(path), "").body());
+  }
+
+  /** Sends a change to a path below {@code /v1/agent}; returns the status and the body. */
+  String put(String path, String body) {
+    HttpResponse<String> response = send("PUT", agentHttp().resolve("/v1/agent/" + path), body);
+    return response.statusCode() + " " + response.body();
   }
 
   /** Sends a request, and returns the response. */

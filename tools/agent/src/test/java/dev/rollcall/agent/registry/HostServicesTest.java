@@ -55,7 +55,7 @@ class HostServicesTest {
   void start() {
     var host = new Host("h", "10.0.0.7", false, "");
     var file = new LeaseFile(directory.resolve("leases"), host, line -> {});
-    registrar = new Registrar(registry, Duration.ofSeconds(15), file, () -> 0, line -> {});
+    registrar = new Registrar(registry, host, Duration.ofSeconds(15), file, () -> 0, line -> {});
     services = new HostServices(registrar, checks, new TtlReports(), messages::add);
   }
 

@@ -3,6 +3,7 @@ package dev.rollcall.agent.registry;
 import dev.rollcall.client.Reason;
 import dev.rollcall.client.RegistryException;
 import dev.rollcall.client.ServiceInstance;
+import dev.rollcall.v1.PutHostRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class RecordedRegistry implements Registry {
   private Reason refusal = Reason.DISK_LOW;
   private boolean isUp;
   private int refusedCount;
+  private boolean hasHosts;
+  private boolean isHostInUse;
+  private Map<String, String> lastMetadata = Map.of();
 
   void setUnreachable(boolean value) {
     isUnreachable = value;
@@ -47,7 +51,7 @@ final class RecordedRegistry implements Registry {
     isUp = value;
   }
 
-  /** Refuses the registration of this instance. */
+  /** Refuses the registration of this instance, or the description of this service. */
   void setRefused(String instanceId) {
     refusedId = instanceId;
   }
@@ -55,6 +59,20 @@ final class RecordedRegistry implements Registry {
   /** Sets the reason of refusals; {@code NOT_PERMITTED} also refuses to revoke leases. */
   void setRefusal(Reason value) {
     refusal = value;
+  }
+
+  /** Sets whether the feature level of the cluster allows hosts. */
+  void setHasHosts(boolean value) {
+    hasHosts = value;
+  }
+
+  void setHostInUse(boolean value) {
+    isHostInUse = value;
+  }
+
+  /** Returns the metadata in the last registration. */
+  Map<String, String> lastMetadata() {
+    return lastMetadata;
   }
 
   void setHistoryId(String value) {
@@ -124,11 +142,36 @@ final class RecordedRegistry implements Registry {
   }
 
   @Override
+  public boolean mayRecordHosts() {
+    return hasHosts;
+  }
+
+  @Override
+  public void putHost(PutHostRequest request) {
+    if (request.getServicesList().stream().anyMatch(it -> it.getId().equals(refusedId))) {
+      throw new RegistryException.Unavailable(refusal, "the disk is nearly full", null);
+    }
+    if (isHostInUse) {
+      throw new RegistryException.Refused(Reason.HOST_IN_USE, "10.0.0.8 has this name", 0, null);
+    }
+    recordCall(
+        "host %s%s%s%s"
+            .formatted(
+                request.getHost().getLeaseIdsList(),
+                request.getServicesCount() == 0
+                    ? ""
+                    : " describes " + request.getServices(0).getId(),
+                request.getComplete() ? " complete" : "",
+                request.getHost().getLeaving() ? " leaving" : ""));
+  }
+
+  @Override
   public void register(long leaseId, ServiceInstance instance) {
     if (instance.id().equals(refusedId)) {
       throw new RegistryException.Unavailable(refusal, "the disk is nearly full", null);
     }
     recordCall("register %s %s under %d".formatted(instance.id(), instance.status(), leaseId));
+    lastMetadata = instance.metadata();
     duringRegistration.run();
     if (areResponsesLost) {
       throw new RegistryException.Indeterminate("no response in time", null);
@@ -136,7 +179,7 @@ final class RecordedRegistry implements Registry {
   }
 
   @Override
-  public boolean update(long leaseId, ServiceInstance instance) {
+  public boolean update(long leaseId, ServiceInstance instance, boolean withWeight) {
     recordCall("%s %s %s".formatted(instance.id(), instance.status(), instance.metadata()));
     return !isOwnedByOther;
   }

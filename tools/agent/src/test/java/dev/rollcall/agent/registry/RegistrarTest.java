@@ -3,7 +3,6 @@ package dev.rollcall.agent.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.rollcall.agent.registry.Registrar.Desired;
 import dev.rollcall.client.ServiceInstance;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +33,7 @@ class RegistrarTest {
   private Registrar registrar(String fileName) {
     var host = new Host("h", "10.0.0.7", false, "");
     var file = new LeaseFile(directory.resolve(fileName), host, messages::add);
-    return new Registrar(registry, Duration.ofSeconds(15), file, () -> 0, messages::add);
+    return new Registrar(registry, host, Duration.ofSeconds(15), file, () -> 0, messages::add);
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.rollcall.agent.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.agent.registry.Registrar.Desired;
 import dev.rollcall.client.Reason;
 import dev.rollcall.client.ServiceInstance;
 import java.io.IOException;
@@ -174,7 +173,7 @@ class TakeoverTest {
   private Registrar start(Host on, Path path) {
     var leases = new LeaseFile(path, on, messages::add);
     var registrar =
-        new Registrar(registry, Duration.ofSeconds(15), leases, () -> nowNanos, messages::add);
+        new Registrar(registry, on, Duration.ofSeconds(15), leases, () -> nowNanos, messages::add);
     registrar.inherit();
     return registrar;
   }

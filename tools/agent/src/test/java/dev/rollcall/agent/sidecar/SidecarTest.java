@@ -11,6 +11,7 @@ import dev.rollcall.agent.check.Check.Probe;
 import dev.rollcall.agent.check.CheckResult;
 import dev.rollcall.agent.check.Checks;
 import dev.rollcall.agent.check.TtlReports;
+import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.registry.Host;
 import dev.rollcall.agent.registry.HostServices;
 import dev.rollcall.agent.registry.LeaseFile;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BrokenBarrierException;
@@ -120,7 +122,7 @@ class SidecarTest {
     registrations = registrations(services);
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     lookups = new Lookups(channels, SidecarTest::connect, new LookupMemory(), line -> {});
-    sidecar = Sidecar.start(loopback, lookups, services, registrations);
+    sidecar = Sidecar.start(loopback, OwnNames.privateOnly(), lookups, services, registrations);
   }
 
   private static RegistryClient connect(ChannelFactory channels) {
@@ -130,7 +132,7 @@ class SidecarTest {
 
   private static Registrar registrar() {
     var file = new LeaseFile(directory.resolve("leases"), HOST, line -> {});
-    return new Registrar(client, List::of, Duration.ofSeconds(15), file, line -> {});
+    return new Registrar(client, List::of, HOST, Duration.ofSeconds(15), file, line -> {});
   }
 
   private static Registrations registrations(HostServices services) throws IOException {
@@ -321,7 +323,9 @@ class SidecarTest {
     request("PUT", "/services/named/n-1", description());
     awaitInstances("named", 1);
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    try (var names = HostNames.start(loopback, lookups, HOST, services, "default")) {
+    var http = new NodeHttp(Optional.empty(), Optional.empty(), false);
+    var nodes = new NodeLookups("default", client.leases().hosts(), () -> List.of(), http);
+    try (var names = new HostNames(lookups, HOST, services, nodes).start(loopback, 512)) {
       var resolver = new SimpleResolver(names.address());
       assertThat(resolved(resolver, "named.service.rollcall.", Type.SRV))
           .contains(" %d ".formatted(program.getAddress().getPort()));
