@@ -83,7 +83,7 @@ final class Clusters {
     if (client.isEnvoy()) {
       setEnvoyPolicy(cluster, service.policy(true));
       // Also while no instance uses TLS: the first one must not get a request in plain text.
-      cluster.addTransportSocketMatches(client.tls().socket(name.service()));
+      client.tls().socket(name.service()).ifPresent(cluster::addTransportSocketMatches);
     } else {
       setGrpcPolicy(cluster, service.policy(false));
     }

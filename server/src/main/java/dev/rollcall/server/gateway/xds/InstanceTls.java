@@ -18,6 +18,7 @@ import io.envoyproxy.envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContex
 import io.envoyproxy.envoy.type.matcher.v3.StringMatcher;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -31,7 +32,7 @@ record InstanceTls(String caFile, String certificateFile, String keyFile, String
   private static final String SERVICE = "{service}";
   private static final String NAMESPACE = "{namespace}";
 
-  /** The settings of an Envoy that states none. It trusts no certificate. */
+  /** The settings of an Envoy that states none. */
   static final InstanceTls NONE = new InstanceTls("", "", "", SERVICE);
 
   private static final Struct USES_TLS =
@@ -55,9 +56,6 @@ record InstanceTls(String caFile, String certificateFile, String keyFile, String
 
   /** Envoy rejects a longer name for SNI. */
   private static final int SNI_BYTES_MAX = 255;
-
-  /** A SHA-256 that no certificate has. Without any rule, Envoy would accept all certificates. */
-  private static final String NO_CERTIFICATE = "0".repeat(64);
 
   /**
    * Reads the metadata of a node.
@@ -85,6 +83,7 @@ record InstanceTls(String caFile, String certificateFile, String keyFile, String
     require(
         NAME_CHARACTERS.matcher(tls.serverName("", "")).matches(),
         "needs a host name as %s, which may contain %s and %s".formatted(NAME, SERVICE, NAMESPACE));
+    require(tls.hasCa(), "needs %s, to verify the certificates of instances".formatted(CA));
     return tls;
   }
 
@@ -118,8 +117,15 @@ record InstanceTls(String caFile, String certificateFile, String keyFile, String
     return !caFile.isEmpty();
   }
 
-  /** Returns the socket for the endpoints with the {@link #MARK}; the others use plain text. */
-  TransportSocketMatch socket(ServiceKey service) {
+  /**
+   * Returns the socket for the endpoints with the {@link #MARK}; the others use plain text. An
+   * Envoy without settings gets none: it may be a TCP proxy that passes on the TLS of its callers.
+   */
+  Optional<TransportSocketMatch> socket(ServiceKey service) {
+    return hasCa() ? Optional.of(verifyingSocket(service)) : Optional.empty();
+  }
+
+  private TransportSocketMatch verifyingSocket(ServiceKey service) {
     String name = serverName(service.foldedName(), service.foldedNamespace());
     var tls = UpstreamTlsContext.newBuilder();
     if (name.length() <= SNI_BYTES_MAX) {
@@ -148,11 +154,7 @@ record InstanceTls(String caFile, String certificateFile, String keyFile, String
   }
 
   private CertificateValidationContext validation(String name) {
-    var validation = CertificateValidationContext.newBuilder();
-    if (!hasCa()) {
-      return validation.addVerifyCertificateHash(NO_CERTIFICATE).build();
-    }
-    return validation
+    return CertificateValidationContext.newBuilder()
         .setTrustedCa(file(caFile))
         .addMatchTypedSubjectAltNames(
             SubjectAltNameMatcher.newBuilder()

@@ -4,12 +4,12 @@ import dev.rollcall.store.instance.Endpoint;
 import dev.rollcall.store.instance.Instance;
 import dev.rollcall.store.instance.RegisteredInstance;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -20,15 +20,20 @@ final class ServiceProtocols {
   private static final Set<String> OVER_HTTP_2 = Set.of("grpc", "grpcs", "h2", "h2c", "http2");
 
   /** Endpoints with other names, such as {@code admin}, get requests only by their name. */
-  private static final Set<String> PUBLIC_NAMES = Set.of("http", "https");
+  private static final List<String> PUBLIC_NAMES = List.of("http", "https", "default");
+
+  private static final Set<String> PLAIN_HTTP = Set.of("http", "https");
 
   /** The versions by the name of the endpoint; the empty name is that of the default endpoint. */
   private final Map<String, HttpVersion> versions = new HashMap<>();
 
   private final Set<String> grpcNames = new TreeSet<>();
 
-  /** The names of the main endpoints that are not for gRPC. */
-  private final Set<String> otherNames = new HashSet<>();
+  /** The number of instances by the name of their public endpoint for HTTP. */
+  private final Map<String, Integer> httpNames = new TreeMap<>();
+
+  /** Whether an instance has neither that endpoint nor one for gRPC. */
+  private boolean hasOthers;
 
   private boolean usesTls;
 
@@ -46,15 +51,30 @@ final class ServiceProtocols {
 
   private void add(Instance instance) {
     Endpoint preferred = defaultEndpoint(instance);
-    Endpoint main = instance.mainEndpoint();
     add("", preferred);
     instance.endpoints().forEach(each -> add(each.name(), each));
     if (isGrpc(preferred)) {
       grpcNames.add(preferred.name());
     }
-    if (!isGrpc(main)) {
-      otherNames.add(main.name());
+    Optional<String> http = httpName(instance);
+    http.ifPresent(name -> httpNames.merge(name, 1, Integer::sum));
+    hasOthers |= http.isEmpty() && !isGrpc(preferred);
+  }
+
+  private static Optional<String> httpName(Instance instance) {
+    for (String name : PUBLIC_NAMES) {
+      for (Endpoint each : instance.endpoints()) {
+        if (each.name().equals(name) && isHttp(each)) {
+          return Optional.of(name);
+        }
+      }
     }
+    return Optional.empty();
+  }
+
+  private static boolean isHttp(Endpoint endpoint) {
+    return !isGrpc(endpoint)
+        && (PLAIN_HTTP.contains(endpoint.name()) || PLAIN_HTTP.contains(endpoint.protocol()));
   }
 
   private void add(String name, Endpoint endpoint) {
@@ -95,12 +115,13 @@ final class ServiceProtocols {
   }
 
   /**
-   * Returns the name of the endpoint for plain HTTP, if instances have one beside that for gRPC.
+   * Returns the name of the endpoint for plain HTTP, if instances have one beside that for gRPC. If
+   * they differ, as during a migration to TLS, it is the name that most of them have.
    */
   Optional<String> httpBesideGrpc() {
-    return !grpcNames.isEmpty() && otherNames.size() == 1
-        ? otherNames.stream().filter(PUBLIC_NAMES::contains).findFirst()
-        : Optional.empty();
+    return grpcNames.isEmpty() || hasOthers
+        ? Optional.empty()
+        : httpNames.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
   }
 
   /** Returns the names of both endpoints, if instances have one for HTTP and one for gRPC. */

@@ -10,16 +10,30 @@ import io.envoyproxy.envoy.service.discovery.v3.DeltaDiscoveryResponse;
 import io.envoyproxy.envoy.service.discovery.v3.DiscoveryRequest;
 import io.envoyproxy.envoy.service.discovery.v3.DiscoveryResponse;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Loads the classes of Envoy's messages while the node starts. There are some 800, for which the
+ * Loads the classes of Envoy's messages before they are needed. There are some 800, for which the
  * first client would wait for seconds on a busy host.
  */
 final class WarmUp {
+  /** A node that starts needs its CPU for the log, the election and reconnecting clients. */
+  private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private WarmUp() {}
 
-  /** Encodes one message of each kind. */
-  static void run() {
+  /** Loads the classes later, unless a client has come first. Thread-safe. */
+  static void schedule(XdsPump pump) {
+    Runnable task =
+        () -> {
+          if (pump.messagesSent() == 0) {
+            encodeEachKind();
+          }
+        };
+    pump.run(() -> pump.runAt(pump.now() + DELAY_NANOS, task));
+  }
+
+  private static void encodeEachKind() {
     ResourceName name = ResourceName.parse("orders").orElseThrow();
     var service = new ServiceState(ServiceSnapshot.empty(name.service()));
     var request = DeltaDiscoveryRequest.newBuilder().putInitialResourceVersions(name.text(), "");
@@ -31,11 +45,12 @@ final class WarmUp {
         .getEndpointBuilder()
         .getAddressBuilder()
         .getSocketAddressBuilder();
+    var tls = new InstanceTls("ca.pem", "", "", name.text());
     List<Message> messages =
         List.of(
             request.build(),
             DiscoveryRequest.newBuilder().build(),
-            Clusters.of(name, service, new ClientProfile(true, Locality.UNKNOWN, InstanceTls.NONE)),
+            Clusters.of(name, service, new ClientProfile(true, Locality.UNKNOWN, tls)),
             endpoints.build(),
             Routing.listener(name, service),
             Routing.routes(name, service),

@@ -83,8 +83,8 @@ final class WatchedService {
         && !hasWarnedOfTls) {
       hasWarnedOfTls = true;
       pump.warn(
-          ("an Envoy cannot call the endpoints of %s that use TLS:"
-                  + " name their CA in its node.metadata.rollcall.ca_file")
+          ("an Envoy does not start TLS to the endpoints of %s that need it:"
+                  + " unless its callers do, name their CA in its node.metadata.rollcall.ca_file")
               .formatted(key));
     }
   }

@@ -42,7 +42,7 @@ public final class XdsServices {
                 WatchLimits.of(Runtime.getRuntime().maxMemory() / 2)
                     .withCallerMax(parts.config().limits().callerWatches())),
             parts.fatal());
-    driver.pump().run(WarmUp::run);
+    WarmUp.schedule(driver.pump());
     var services = new XdsServices(driver.pump(), parts.clock());
     measure(driver.pump(), parts.metrics());
     return Endpoints.NONE

@@ -29,7 +29,7 @@ import java.util.TreeMap;
  *
  * <pre>
  * register SERVICE/ID HOST:PORT [grpc=PORT] [zone=REGION/ZONE] [weight=N] [version=V]
- *     [protocol=P] [tls=true] [eureka=FIELDS]
+ *     [protocol=P] [name=ENDPOINT] [tls=true] [eureka=FIELDS]
  * status SERVICE/ID STATUS        sets an override
  * drain SERVICE/ID;  suspect SERVICE/ID;  leave SERVICE/ID
  * spec SERVICE [canary=SUBSET=PERCENT,…] [SUBSET=FILTER] [balance=POLICY,…] [hint=LOAD-BALANCING]
@@ -175,7 +175,8 @@ final class XdsScenario {
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     String protocol = words.option("protocol", "http");
     boolean usesTls = words.options().containsKey("tls");
-    var endpoints = new ArrayList<>(List.of(new Endpoint(protocol, protocol, host, port, usesTls)));
+    var first = new Endpoint(words.option("name", protocol), protocol, host, port, usesTls);
+    var endpoints = new ArrayList<>(List.of(first));
     var metadata = new TreeMap<String, String>();
     if (words.options().containsKey("eureka")) {
       metadata.put("eureka.fields", words.option("eureka", ""));
