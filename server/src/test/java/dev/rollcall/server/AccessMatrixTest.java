@@ -299,9 +299,10 @@ class AccessMatrixTest {
             new Route("GET", spec, orders + "/spec", ""),
             new Route("PUT", spec, orders + "/spec", "{}"),
             new Route("DELETE", spec, orders + "/spec", ""),
+            new Route("DELETE", "/v1/hosts/{host}", "/v1/hosts/web-1", ""),
             new Route("POST", "/v1/guard/release", "/v1/guard/release", "{\"actor\":\"ada\"}"))
         .forEach(route -> routes.put(route, AccessNeed.REFUSED));
-    for (String path : List.of("/v1/overrides", "/v1/guard")) {
+    for (String path : List.of("/v1/overrides", "/v1/guard", "/v1/hosts")) {
       routes.put(new Route("GET", path, path, ""), AccessNeed.ALLOWED);
     }
     routes.put(new Route("GET", "/v1/access/check", "/v1/access/check", ""), AccessNeed.OPEN);
@@ -330,6 +331,11 @@ class AccessMatrixTest {
     for (String page : List.of("health/service", "health/checks", "catalog/service")) {
       routes.put(new Route("GET", "", "/v1/" + page + "/orders", ""), AccessNeed.REFUSED);
     }
+    String node = "{\"Node\": \"n\", \"Address\": \"10.0.0.1\"}";
+    for (String page :
+        List.of("catalog/register", "catalog/deregister", "agent/force-leave/n", "event/fire/e")) {
+      routes.put(new Route("PUT", "", "/v1/" + page, node), AccessNeed.REFUSED);
+    }
     // A request with an index is checked in another place, because it waits for a change.
     String waiting = "/v1/health/service/orders?index=99999&wait=1s";
     routes.put(new Route("GET", "", waiting, ""), AccessNeed.REFUSED);
@@ -338,6 +344,9 @@ class AccessMatrixTest {
             "health/state/any",
             "catalog/services",
             "catalog/nodes",
+            "catalog/node/web-1",
+            "health/node/web-1",
+            "agent/members",
             "catalog/datacenters",
             "agent/self",
             "status/leader",

@@ -70,6 +70,7 @@ class RegistryProperties {
     // This outcome needs a thousand instances; RegisterTest covers it.
     all.remove("LeaseFull");
     all.removeAll(List.of("LeaseKeysFull", "TooManyKeys")); // KeysTest covers those
+    all.removeAll(List.of("HostFull", "HostInUse")); // CatalogTest covers those
     all.remove("TooManyRules"); // AccessTest covers it
     assertThat(seen).isEqualTo(all);
   }

@@ -34,7 +34,7 @@ public final class SilentHosts {
   static final int INSTANCES_MAX = 100_000;
 
   /** As in Consul. */
-  private static final Duration RETENTION_DEFAULT = Duration.ofHours(72);
+  private static final Duration RETENTION_DEFAULT = Duration.ofDays(3);
 
   private static final int REMOVALS_MAX = 500;
   private static final long REMOVAL_NANOS = TimeUnit.SECONDS.toNanos(10);

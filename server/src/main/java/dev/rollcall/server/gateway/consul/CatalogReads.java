@@ -194,7 +194,12 @@ final class CatalogReads {
           yield list(ConsulFilter.CHECK, () -> found.stream().flatMap(CatalogReads::checks));
         }
         case CHECKS_IN_STATE -> list(ConsulFilter.CHECK, this::checksInState);
-        case HEALTH_IN_MESH, HEALTH_OF_INGRESS, SERVICE_IN_MESH -> JsonAnswers.of(List.of());
+        case HEALTH_IN_MESH, HEALTH_OF_INGRESS, SERVICE_IN_MESH, INTENTIONS, PEERINGS ->
+            JsonAnswers.of(List.of());
+        case CONFIG_ENTRIES ->
+            resource.name().contains("/")
+                ? HttpAnswer.of(404, HttpAnswer.PLAIN, "Config entry not found: there is no mesh")
+                : JsonAnswers.of(List.of());
         case SERVICES -> services();
         case NODES -> list(ConsulFilter.NODE, () -> nodes().map(node -> Row.of(node.json())));
         case NODE, SERVICES_OF_NODE -> node();

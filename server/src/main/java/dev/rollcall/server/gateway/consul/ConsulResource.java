@@ -35,6 +35,9 @@ record ConsulResource(Kind kind, String name) {
     NODES("catalog/nodes", Scope.NAMESPACE),
     NODE("catalog/node/", Scope.NAMESPACE),
     SERVICES_OF_NODE("catalog/node-services/", Scope.NAMESPACE),
+    CONFIG_ENTRIES("config/", Scope.NAMESPACE),
+    INTENTIONS("connect/intentions", Scope.NAMESPACE),
+    PEERINGS("peerings", Scope.NAMESPACE),
     DATACENTERS("catalog/datacenters", Scope.NONE),
     SELF("agent/self", Scope.NONE),
     MEMBERS("agent/members", Scope.NONE),
@@ -46,7 +49,10 @@ record ConsulResource(Kind kind, String name) {
     QUERIES("query", "GET,POST"),
     QUERY("query/", "GET,PUT,DELETE"),
     FIRE_EVENT("event/fire/", "PUT"),
-    EVENTS("event/list", "GET");
+    EVENTS("event/list", "GET"),
+    KEYRING("operator/keyring", "GET,POST,PUT,DELETE"),
+    ACL_LOGIN("acl/login", "POST"),
+    ACL("acl/", "GET,POST,PUT,DELETE");
 
     private final String path;
     private final Scope scope;

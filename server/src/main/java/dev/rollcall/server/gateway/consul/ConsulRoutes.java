@@ -131,6 +131,9 @@ public final class ConsulRoutes implements HttpRoutes {
       case QUERIES, QUERY -> queries.answer(resource.name(), query, call, registryCall);
       case FIRE_EVENT -> events.fire(resource.name(), call, registryCall);
       case EVENTS -> events.list(query, call, registryCall);
+      case KEYRING -> throw ConsulQuery.refusal(500, "Keyring is empty: there is no gossip");
+      // Programs look for these words, and then work without Consul's ACLs.
+      case ACL, ACL_LOGIN -> throw ConsulQuery.refusal(401, "ACL support disabled");
       default -> reads.answer(resource, query, call, registryCall);
     };
   }

@@ -88,10 +88,10 @@ final class CatalogNode implements AutoCloseable {
 
   /** Returns the values at a path such as {@code Checks.Status}, through all lists. */
   List<String> values(String target, String path) {
-    return values(json(target), path);
+    return valuesIn(json(target), path);
   }
 
-  static List<String> values(JsonElement json, String path) {
+  static List<String> valuesIn(JsonElement json, String path) {
     Stream<JsonElement> found = elements(json);
     for (String name : path.split("\\.", -1)) {
       found = found.flatMap(it -> elements(it.getAsJsonObject().get(name)));
@@ -107,7 +107,7 @@ final class CatalogNode implements AutoCloseable {
       HttpResponse<String> response = http.get(waiting(target, index, "20s"));
       assertThat(index(response)).as("the index after %s", seen).isNotEqualTo(index);
       index = index(response);
-      seen.add(values(JsonParser.parseString(response.body()), path));
+      seen.add(valuesIn(JsonParser.parseString(response.body()), path));
     }
     return seen;
   }

@@ -4,7 +4,7 @@ import static dev.rollcall.server.gateway.consul.CatalogNode.check;
 import static dev.rollcall.server.gateway.consul.CatalogNode.filter;
 import static dev.rollcall.server.gateway.consul.CatalogNode.index;
 import static dev.rollcall.server.gateway.consul.CatalogNode.service;
-import static dev.rollcall.server.gateway.consul.CatalogNode.values;
+import static dev.rollcall.server.gateway.consul.CatalogNode.valuesIn;
 import static dev.rollcall.server.gateway.consul.CatalogNode.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,17 +59,19 @@ class CatalogReadsTest {
 
     JsonElement entries = node.json("/v1/health/service/shop");
 
-    assertThat(values(entries, "Node.Node")).containsExactly("web-1");
-    assertThat(values(entries, "Service.ID")).containsExactly("s-1");
-    assertThat(values(entries, "Service.Address")).containsExactly("");
-    assertThat(values(entries, "Service.Weights")).containsExactly("{\"Passing\":3,\"Warning\":2}");
+    assertThat(valuesIn(entries, "Node.Node")).containsExactly("web-1");
+    assertThat(valuesIn(entries, "Service.ID")).containsExactly("s-1");
+    assertThat(valuesIn(entries, "Service.Address")).containsExactly("");
+    assertThat(valuesIn(entries, "Service.Weights"))
+        .containsExactly("{\"Passing\":3,\"Warning\":2}");
     assertThat(
-            JsonParser.parseString(values(entries, "Service.Meta").getFirst())
+            JsonParser.parseString(valuesIn(entries, "Service.Meta").getFirst())
                 .getAsJsonObject()
                 .keySet())
         .isEqualTo(shop.getMetadataMap().keySet());
-    assertThat(values(entries, "Checks.CheckID")).containsExactly("serfHealth", "m1", "m2");
-    assertThat(values(entries, "Checks.Status")).containsExactly("passing", "passing", "critical");
+    assertThat(valuesIn(entries, "Checks.CheckID")).containsExactly("serfHealth", "m1", "m2");
+    assertThat(valuesIn(entries, "Checks.Status"))
+        .containsExactly("passing", "passing", "critical");
     assertThat(node.http.get("/v1/services/shop/instances/web-1:s-1/explain").body())
         .contains("it reports DOWN: refused");
   }
@@ -227,6 +229,15 @@ class CatalogReadsTest {
       assertThat(JsonParser.parseString(text)).isEqualTo(node.json(target));
     }
     assertThat(node.values(target, "Service.Port")).hasSize(60).containsOnly("81");
+  }
+
+  @Test
+  void programsThatLookForAMeshOrAclsFindNone() {
+    for (String list : List.of("config/service-defaults", "connect/intentions", "peerings")) {
+      assertThat(node.http.get("/v1/" + list).body()).isEqualTo("[]");
+    }
+    assertThat(node.http.get("/v1/config/service-defaults/shop").statusCode()).isEqualTo(404);
+    assertThat(node.http.get("/v1/acl/token/self").body()).isEqualTo("ACL support disabled");
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.rollcall.server.gateway.consul;
 import static dev.rollcall.server.gateway.consul.CatalogNode.check;
 import static dev.rollcall.server.gateway.consul.CatalogNode.index;
 import static dev.rollcall.server.gateway.consul.CatalogNode.service;
-import static dev.rollcall.server.gateway.consul.CatalogNode.values;
+import static dev.rollcall.server.gateway.consul.CatalogNode.valuesIn;
 import static dev.rollcall.server.gateway.consul.CatalogNode.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +49,7 @@ class QueriesAndEventsTest {
         service("shop", "slow").addTags("v1").addChecks(check("w", "warning")),
         service("shop", "down").addTags("v1").addChecks(check("c", "critical")));
     String saved = query("geo", "\"Tags\": [\"v1\", \"!canary\"]");
-    String id = values(node.json("POST", "/v1/query", saved), "ID").getFirst();
+    String id = valuesIn(node.json("POST", "/v1/query", saved), "ID").getFirst();
 
     assertThat(node.values("/v1/query/GEO/execute", "Nodes.Service.ID"))
         .containsExactlyInAnyOrder("good", "slow");
@@ -77,10 +77,11 @@ class QueriesAndEventsTest {
         CompletableFuture.supplyAsync(() -> node.http.get(waiting("/v1/event/list", index, "20s")));
 
     UUID id =
-        UUID.fromString(values(node.json("PUT", "/v1/event/fire/deploy", "v2"), "ID").getFirst());
+        UUID.fromString(valuesIn(node.json("PUT", "/v1/event/fire/deploy", "v2"), "ID").getFirst());
 
     HttpResponse<String> response = watch.get(10, TimeUnit.SECONDS);
-    assertThat(values(JsonParser.parseString(response.body()), "Payload")).containsExactly("djI=");
+    assertThat(valuesIn(JsonParser.parseString(response.body()), "Payload"))
+        .containsExactly("djI=");
     assertThat(index(response))
         .isEqualTo(
             Long.toUnsignedString(id.getMostSignificantBits() ^ id.getLeastSignificantBits()));
@@ -96,7 +97,7 @@ class QueriesAndEventsTest {
     var ofHost =
         node.http.exchange(
             node.http.request("/v1/event/list").header(ConsulNames.HOST_HEADER, "web-1"));
-    assertThat(values(JsonParser.parseString(ofHost.body()), "Name")).containsExactly("a", "c");
+    assertThat(valuesIn(JsonParser.parseString(ofHost.body()), "Name")).containsExactly("a", "c");
     assertThat(node.http.send("PUT", "/v1/event/fire/e?node=(", "").statusCode()).isEqualTo(400);
 
     IntStream.range(0, 255).forEach(i -> node.json("PUT", "/v1/event/fire/more", ""));

@@ -2,7 +2,7 @@ package dev.rollcall.server.gateway.consul;
 
 import static dev.rollcall.server.gateway.consul.CatalogNode.index;
 import static dev.rollcall.server.gateway.consul.CatalogNode.service;
-import static dev.rollcall.server.gateway.consul.CatalogNode.values;
+import static dev.rollcall.server.gateway.consul.CatalogNode.valuesIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.server.TestClient;
@@ -62,7 +62,7 @@ class SilentHostTest {
 
       assertThat(node.values(SHOP, "Service.ID")).containsExactly("s-1", "s-2");
       assertThat(node.values(SHOP + "?passing", "Service.ID")).containsExactly("s-1");
-      assertThat(values(node.json("DELETE", "/v1/hosts/web-1", ""), "removed"))
+      assertThat(valuesIn(node.json("DELETE", "/v1/hosts/web-1", ""), "removed"))
           .containsExactly("true");
       assertThat(node.values(SHOP, "Node")).isEmpty();
     }
