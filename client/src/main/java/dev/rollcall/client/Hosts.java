@@ -74,6 +74,11 @@ public final class Hosts {
     }
   }
 
+  /** Returns the states of the hosts that {@link #list} returns. */
+  public List<HostStatus> statuses(boolean isSilentOnly) {
+    return list(isSilentOnly).stream().map(HostStatus::of).toList();
+  }
+
   private ListHostsResponse page(ListHostsRequest.Builder request) {
     return caller.call(
         UnaryCall.read(

@@ -1,12 +1,12 @@
 package dev.rollcall.cli;
 
 import com.google.gson.JsonObject;
+import dev.rollcall.client.HostStatus;
 import dev.rollcall.client.RegistryClient;
-import dev.rollcall.v1.Host;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -46,19 +46,19 @@ final class HostCommand implements Runnable {
     @Override
     public Integer call() {
       try (RegistryClient client = parent.root.global().connect()) {
-        List<Host> hosts = client.leases().hosts().list(isSilentOnly);
+        List<HostStatus> hosts = client.leases().hosts().statuses(isSilentOnly);
         PrintWriter out = spec.commandLine().getOut();
         if (parent.root.global().isJson()) {
           out.println(Json.text(Json.array(hosts, ListCommand::json)));
         } else {
           var table = new Table("HOST", "ADDRESS", "STATE", "SILENT SINCE", "LOST INSTANCES");
-          for (Host host : hosts) {
+          for (HostStatus host : hosts) {
             table.row(
-                host.getName(),
-                host.getAddress(),
+                host.name(),
+                host.address(),
                 state(host),
-                silentSince(host).orElse("-"),
-                host.getLostInstances());
+                host.silentSince().map(Instant::toString).orElse("-"),
+                host.lostInstances());
           }
           table.print(out);
         }
@@ -67,27 +67,20 @@ final class HostCommand implements Runnable {
       }
     }
 
-    private static JsonObject json(Host host) {
+    private static JsonObject json(HostStatus host) {
       var json = new JsonObject();
-      json.addProperty("name", host.getName());
-      json.addProperty("address", host.getAddress());
+      json.addProperty("name", host.name());
+      json.addProperty("address", host.address());
       json.addProperty("state", state(host));
-      silentSince(host).ifPresent(since -> json.addProperty("silentSince", since));
-      json.addProperty("lostInstances", host.getLostInstances());
+      host.silentSince()
+          .map(Instant::toString)
+          .ifPresent(since -> json.addProperty("silentSince", since));
+      json.addProperty("lostInstances", host.lostInstances());
       return json;
     }
 
-    private static String state(Host host) {
-      if (host.getSilentSinceMillis() != 0) {
-        return "silent";
-      }
-      return host.getExternal() ? "external" : host.getLeaving() ? "leaving" : "alive";
-    }
-
-    private static Optional<String> silentSince(Host host) {
-      return Optional.of(host.getSilentSinceMillis())
-          .filter(millis -> millis != 0)
-          .map(millis -> Instant.ofEpochMilli(millis).toString());
+    private static String state(HostStatus host) {
+      return host.state().name().toLowerCase(Locale.ROOT);
     }
   }
 

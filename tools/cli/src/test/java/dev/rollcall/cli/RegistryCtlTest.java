@@ -571,6 +571,7 @@ class RegistryCtlTest {
             "lb",
             "lock",
             "guard",
+            "host",
             "status",
             "member")) {
       Run help = run(verb, "--help");
