@@ -1,5 +1,5 @@
 /*
- * Calls services that it finds by xds:/// with npm's @grpc/grpc-js-xds: first each one once, which may take a minute,
+ * Calls services that it finds by xds:/// with npm's @grpc/grpc-js-xds: first each one once, which may take minutes,
  * and then at a fixed rate. Arguments: the number of calls per second to each service, and the services.
  * GRPC_XDS_BOOTSTRAP_CONFIG contains the nodes.
  *
@@ -12,8 +12,11 @@ const grpc = require('@grpc/grpc-js');
 
 require('@grpc/grpc-js-xds').register();
 
-const FIRST_MILLIS_MAX = 60_000;
+const FIRST_MILLIS_MAX = 120_000;
 const CALL_MILLIS_MAX = 30_000;
+
+// With so many open calls to a service, the rate falls to what the machine can do.
+const OPEN_MAX = 8;
 
 const [perSecond, ...services] = process.argv.slice(2);
 const stops = [];
@@ -42,7 +45,14 @@ async function run() {
   for (const service of services) {
     const client = new grpc.Client(`xds:///${service}`, grpc.credentials.createInsecure());
     await call(client, service, FIRST_MILLIS_MAX);
-    const pace = setInterval(() => call(client, service, CALL_MILLIS_MAX), 1000 / perSecond);
+    let open = 0;
+    const pace = setInterval(async () => {
+      if (open < OPEN_MAX) {
+        open++;
+        await call(client, service, CALL_MILLIS_MAX);
+        open--;
+      }
+    }, 1000 / perSecond);
     stops.push(() => {
       clearInterval(pace);
       client.close();

@@ -17,11 +17,12 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Calls services that it finds by {@code xds:///}: first each one once, which may take a minute,
- * and then at a fixed rate. Arguments: the number of calls per second to each service, and the
+ * Calls services that it finds by {@code xds:///}: first each one once, which may take minutes, and
+ * then at a fixed rate. Arguments: the number of calls per second to each service, and the
  * services. {@code GRPC_XDS_BOOTSTRAP_CONFIG} contains the nodes.
  *
  * <p>Prints {@code SERVICE START TOOK STATUS RESPONSE} for each call: the start in milliseconds
@@ -29,8 +30,11 @@ import java.util.concurrent.TimeUnit;
  * calls have ended.
  */
 public final class Application {
-  private static final Duration FIRST_MAX = Duration.ofMinutes(1);
+  private static final Duration FIRST_MAX = Duration.ofMinutes(2);
   private static final Duration CALL_MAX = Duration.ofSeconds(30);
+
+  /** With so many open calls to a service, the rate falls to what the machine can do. */
+  private static final int OPEN_MAX = 8;
 
   private static final MethodDescriptor<String, String> ASK =
       MethodDescriptor.newBuilder(new Text(), new Text())
@@ -55,8 +59,16 @@ public final class Application {
       ManagedChannel channel =
           Grpc.newChannelBuilder("xds:///" + service, InsecureChannelCredentials.create()).build();
       call(channel, service, FIRST_MAX);
+      var slots = new Semaphore(OPEN_MAX);
       pace.scheduleAtFixedRate(
-          () -> calls.execute(() -> call(channel, service, CALL_MAX)),
+          () -> {
+            if (slots.tryAcquire()) {
+              calls.execute(() -> {
+                call(channel, service, CALL_MAX);
+                slots.release();
+              });
+            }
+          },
           0,
           periodNanos,
           TimeUnit.NANOSECONDS);
