@@ -10,8 +10,9 @@ public final class Durations {
   private static final int FRACTION_DIGITS_MAX = 9;
   private static final long BILLION = 1_000_000_000;
 
+  /** Further digits of a fraction are ignored: programs send floating-point numbers. */
   private static final Pattern PART =
-      Pattern.compile("\\s*([0-9]{1,12})(?:\\.([0-9]{1,9}))?\\s*([a-zµμ]+)\\s*");
+      Pattern.compile("\\s*([0-9]{1,12})(?:\\.([0-9]{1,9})[0-9]*+)?\\s*([a-zµμ]+)\\s*");
 
   private Durations() {}
 
