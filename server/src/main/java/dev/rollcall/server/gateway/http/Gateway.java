@@ -2,6 +2,7 @@ package dev.rollcall.server.gateway.http;
 
 import dev.rollcall.raft.driver.Clock;
 import dev.rollcall.server.api.CallDeadline;
+import dev.rollcall.server.http.ConnectionProbe;
 import dev.rollcall.server.http.EventStream;
 import dev.rollcall.server.http.HttpCallers;
 import dev.rollcall.server.http.NonBlockingHandler;
@@ -345,7 +346,7 @@ public final class Gateway extends Handler.Abstract implements NonBlockingHandle
       if (hasRoom && !isHead) {
         var out =
             new StreamOutput(new FairOutput(Content.Sink.asOutputStream(response)), streamMemory);
-        streamed.writeTo(out, new ConnectionProbe(response.getRequest()));
+        streamed.writeTo(out, new ConnectionProbe(response.getRequest())::isGone);
         out.flush();
       }
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.rollcall.server.gateway.http;
+package dev.rollcall.server.http;
 
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -12,17 +12,21 @@ import org.eclipse.jetty.util.BufferUtil;
  * Detects that the client of a streamed response has gone, without sending it anything. Used only
  * by the thread that writes the response.
  */
-final class ConnectionProbe implements HttpAnswer.Client {
+public final class ConnectionProbe {
   private static final int KEEPALIVE_SECONDS = 20;
 
   private final Request request;
   private boolean isPrepared;
 
-  ConnectionProbe(Request request) {
+  /** Creates a probe for the connection of a request. */
+  public ConnectionProbe(Request request) {
     this.request = request;
   }
 
-  @Override
+  /**
+   * Returns whether the client has disconnected. After the first call, the connection has no idle
+   * timeout while the response is silent.
+   */
   public boolean isGone() throws IOException {
     EndPoint endPoint = request.getConnectionMetaData().getConnection().getEndPoint();
     if (!isPrepared) {
