@@ -2,6 +2,7 @@ package dev.rollcall.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.rollcall.v1.ConsulService;
 import dev.rollcall.v1.ErrorReason;
@@ -30,6 +31,9 @@ public final class HostRules {
   private static final int LEASES_MAX = 16;
   private static final int REQUEST_SERVICES_MAX = 1_000;
 
+  /** A request must fit a message between members. */
+  private static final int REQUEST_BYTES_MAX = 6 << 20;
+
   private HostRules() {}
 
   /** The rule for the name of a host. */
@@ -51,6 +55,10 @@ public final class HostRules {
             unless(
                 request.getServicesCount() <= REQUEST_SERVICES_MAX,
                 "a request describes at most 1000 instances"))
+        .or(() ->
+            unless(
+                request.getSerializedSize() <= REQUEST_BYTES_MAX,
+                "a request about a host has at most 6 MiB: describe fewer instances at once"))
         .or(() ->
             request.getServicesList().stream().flatMap(it -> service(it).stream()).findFirst());
   }
@@ -80,9 +88,10 @@ public final class HostRules {
   }
 
   private static Optional<BrokenRule> checks(List<HealthCheck> checks) {
-    var ids = new HashSet<String>();
+    // Texts that differ only in unpaired surrogates are equal in the log.
+    var ids = new HashSet<ByteString>();
     return unless(
-        checks.stream().allMatch(check -> !check.getId().isEmpty() && ids.add(check.getId())),
+        checks.stream().allMatch(check -> !check.getId().isEmpty() && ids.add(check.getIdBytes())),
         "each check needs an id of its own");
   }
 

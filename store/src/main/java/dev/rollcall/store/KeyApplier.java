@@ -2,6 +2,7 @@ package dev.rollcall.store;
 
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.CommandRules;
+import dev.rollcall.store.command.Features;
 import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.kv.KeyDraft;
 import dev.rollcall.store.kv.KeyEdit;
@@ -137,7 +138,8 @@ final class KeyApplier {
    * command or for a lease.
    */
   private Optional<Outcome> refusal(KeyDraft draft) {
-    if (draft.exceedsLimits()) {
+    if (draft.exceedsLimits()
+        || (counters.featureLevel >= Features.HOSTS_LEVEL && draft.exceedsReplacementLimit())) {
       return Optional.of(new Outcome.TooManyKeys(counters.revision));
     }
     for (var change : added(draft.edits()).entrySet()) {

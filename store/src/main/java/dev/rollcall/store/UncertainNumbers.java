@@ -2,10 +2,10 @@ package dev.rollcall.store;
 
 import dev.rollcall.store.base.OrderedStore;
 import dev.rollcall.store.base.OrderedStore.Operation;
+import dev.rollcall.store.catalog.Renumbering;
 import dev.rollcall.store.instance.Interner;
 import dev.rollcall.store.instance.RegisteredInstance;
 import dev.rollcall.store.instance.RegisteredSpec;
-import dev.rollcall.store.kv.KeyEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +86,8 @@ final class UncertainNumbers {
         RowKeys.INSTANCES,
         (key, value) -> {
           var old = RowCodec.instance(value, Interner.NONE);
-          if (old.modRevision() > certain.revision) {
+          // A certain entry may have chosen an id that lies among the uncertain ones.
+          if (old.modRevision() > certain.revision || leaseId(old.leaseId()) != old.leaseId()) {
             var instance =
                 new RegisteredInstance(
                     old.instance(),
@@ -114,21 +115,19 @@ final class UncertainNumbers {
   }
 
   private void replaceInKeys() {
+    var renumbering = new Renumbering(this::revision, this::leaseId);
     forEach(
         RowKeys.KEYS,
         (key, value) -> {
           var old = RowCodec.key(value);
-          if (old.modRevision() > certain.revision) {
-            var entry =
-                new KeyEntry(
-                    old.foldedNamespace(),
-                    old.key(),
-                    old.value(),
-                    revision(old.createRevision()),
-                    revision(old.modRevision()),
-                    old.version(),
-                    leaseId(old.leaseId()));
-            operations.add(new Operation.Put(key, RowCodec.encode(entry)));
+          var entry = renumbering.of(old);
+          if (!entry.key().equals(old.key())) {
+            operations.add(new Operation.Delete(key));
+          }
+          if (!entry.equals(old)) {
+            operations.add(
+                new Operation.Put(
+                    RowKeys.key(entry.foldedNamespace(), entry.key()), RowCodec.encode(entry)));
           }
         });
   }

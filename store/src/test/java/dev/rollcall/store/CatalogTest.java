@@ -110,6 +110,71 @@ class CatalogTest {
   }
 
   @Test
+  void removalOfASilenceLeavesTheOtherLeasesOfTheHost() {
+    long other = grant();
+    var both = host(lease);
+    both.getHostBuilder().addLeaseIds(other);
+    put(both);
+    register(other, "b");
+    registry.expire(lease);
+
+    assertThat(registry.apply(removal("web-1", Long.MAX_VALUE))).isEqualTo(edited(true));
+
+    assertThat(registry.liveIncarnation("pay/Web-1:b")).isPositive();
+    assertThat(catalog().hostOfLease(other)).isEmpty();
+  }
+
+  @Test
+  void removalOfAHostLeavesItsFormerLeases() {
+    long next = grant();
+    put(host(next));
+
+    registry.apply(removal("web-1", 0));
+
+    assertThat(registry.range.leasesEnded()).containsExactly(next);
+  }
+
+  @Test
+  void lostInstancesDoNotAddUpOverManySilences() {
+    for (int silence = 0; silence < 7; silence++) {
+      long next = grant();
+      put(host(next));
+      for (int i = 0; i < 1_000; i++) {
+        register(next, silence + "-" + i);
+      }
+      registry.expire(next);
+    }
+
+    assertThat(recorded().getLostInstances()).isEqualTo(2_000);
+    assertThat(lostIds()).hasSize(2_000).contains("Web-1:6-0");
+  }
+
+  @Test
+  void recoveryKeepsAHostWithItsUncommittedLease() {
+    registry.store.markLaterEntriesUncertain();
+    registry.expire(lease);
+    long next = grant();
+    put(host(next).addServices(service("b", CHECK_STATUS_PASSING)));
+    register(next, "b");
+    registry.store.flush();
+    var start = HistoryStart.at(4_000_000_000_000L);
+    start.beginIn(registry.rows);
+    registry.reopen();
+
+    var live = registry.store.instance(Instances.key("pay/Web-1:b")).orElseThrow();
+    assertThat(catalog().hostOf(live)).contains(recorded());
+    assertThat(recorded().getLeaseIdsList()).containsExactly(live.leaseId());
+    assertThat(catalog().leaseIds(recorded())).containsExactly(live.leaseId());
+    assertThat(catalog().hostOfLease(next)).isEmpty();
+    assertThat(healthySince("serfHealth")).isEqualTo(live.createRevision() - 1);
+    assertThat(healthySince("check-b")).isEqualTo(live.createRevision() - 1);
+    assertThat(healthySince("check-a")).isEqualTo(1);
+
+    registry.expire(live.leaseId());
+    assertThat(catalog().silentCount()).isOne();
+  }
+
+  @Test
   void restartWithANewLeaseKeepsTheHostHealthy() {
     long since = healthySince("serfHealth");
 
@@ -188,14 +253,44 @@ class CatalogTest {
   }
 
   @Test
+  void sizeOfALeaseIncludesTheDescriptionsOfItsHost() {
+    put(host(lease).addServices(service("b", CHECK_STATUS_PASSING).addTags("x".repeat(200_000))));
+
+    assertThat(catalog().bytesOfLease(lease)).isBetween(200_000L, 201_000L);
+    assertThat(catalog().bytesOfLease(grant())).isZero();
+  }
+
+  @Test
   void descriptionsOfAHostAreLimited() {
-    var large = host(lease);
-    for (int i = 0; i < 42; i++) {
-      large.addServices(service("s" + i, CHECK_STATUS_PASSING).addTags("x".repeat(200_000)));
+    put(withLargeServices("s", 21));
+
+    assertThat(put(withLargeServices("t", 21))).isInstanceOf(Outcome.HostFull.class);
+    assertThat(catalog().services(recorded())).hasSize(22);
+  }
+
+  @Test
+  void requestFitsAMessageBetweenMembers() {
+    assertThatThrownBy(() -> put(withLargeServices("s", 32))).isInstanceOf(InvalidRequest.class);
+  }
+
+  @Test
+  void sizeOfAHostIncludesItsDefaultNamespace() {
+    var request = host(lease);
+    Host.Builder host = request.getHostBuilder().putMetadata("k", "x".repeat(200_000));
+    int room = (256 << 10) - host.build().getSerializedSize();
+    host.putMetadata("k", "x".repeat(200_000 + room));
+
+    assertThatThrownBy(() -> put(request)).isInstanceOf(InvalidRequest.class);
+  }
+
+  @Test
+  void idsOfChecksMustDifferOnceTheyAreEncoded() {
+    var request = host(lease);
+    for (char surrogate : List.of(Character.MIN_SURROGATE, Character.MAX_SURROGATE)) {
+      request.getHostBuilder().addChecksBuilder().setId(String.valueOf(surrogate));
     }
 
-    assertThat(put(large)).isInstanceOf(Outcome.HostFull.class);
-    assertThat(catalog().services(recorded())).hasSize(1);
+    assertThatThrownBy(() -> put(request)).isInstanceOf(InvalidRequest.class);
   }
 
   @Test
@@ -225,6 +320,14 @@ class CatalogTest {
         .setName("pay")
         .setId(id)
         .addChecks(HealthCheck.newBuilder().setId("check-" + id).setStatus(status));
+  }
+
+  private PutHostRequest.Builder withLargeServices(String prefix, int count) {
+    var request = host(lease);
+    for (int i = 0; i < count; i++) {
+      request.addServices(service(prefix + i, CHECK_STATUS_PASSING).addTags("x".repeat(200_000)));
+    }
+    return request;
   }
 
   private Outcome put(PutHostRequest.Builder request) {

@@ -109,6 +109,33 @@ class RaisedLimitsTest {
   }
 
   @Test
+  void recoveryMovesTheKeysAndInstancesOfAChosenIdAmongUncommittedOnes() {
+    raise();
+    long chosen = grant((1L << 48) + 1);
+    registry.apply(puts("k", 1, chosen));
+    registry.registerUnder(chosen, Instances.instance("pay/a", 1));
+    registry.store.markLaterEntriesUncertain();
+    grant(0);
+    registry.store.flush();
+    HistoryStart.at(4_000_000_000_000L).beginIn(registry.rows);
+    registry.reopen();
+
+    long moved = registry.store.key("default", "k0").orElseThrow().leaseId();
+    assertThat(registry.store.leases().find(moved).orElseThrow().instances()).hasSize(1);
+  }
+
+  @Test
+  void transactionReplacesAtMostSixteenMebibytes() {
+    raise();
+    for (int i = 0; i < 32; i++) {
+      registry.apply(new Command.PutKey("", "k" + i, LARGE, 0, OptionalLong.empty()));
+    }
+
+    assertThat(registry.apply(puts("k", 32, 0))).isInstanceOf(Outcome.TooManyKeys.class);
+    assertThat(registry.apply(puts("k", 31, 0))).isInstanceOf(Outcome.Transacted.class);
+  }
+
+  @Test
   void announcedCompactionOutlivesARestart() {
     raise();
     assertThat(registry.apply(new Command.AnnounceCompaction(5)))

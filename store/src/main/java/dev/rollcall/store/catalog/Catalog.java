@@ -123,6 +123,18 @@ public final class Catalog {
         .toList();
   }
 
+  /** Returns the size of the records that the end of a lease may replace or delete. */
+  public long bytesOfLease(long leaseId) {
+    return hostOfLease(leaseId).stream()
+        .flatMap(host ->
+            Stream.of(
+                entry(CatalogKeys.host(host)).stream(),
+                entries(CatalogKeys.services(host)),
+                entries(CatalogKeys.lost(host))))
+        .flatMapToLong(records -> records.mapToLong(KeyEntry::bytes))
+        .sum();
+  }
+
   /** Returns the silent hosts of all namespaces, in the order in which they became silent. */
   public Stream<Host> silentHosts() {
     return entries(CatalogKeys.SILENT)
@@ -268,7 +280,7 @@ public final class Catalog {
     return InstanceCodec.registeredFromMessage(parse(Instance.parser(), entry));
   }
 
-  private static <M> M parse(Parser<M> parser, KeyEntry entry) {
+  static <M> M parse(Parser<M> parser, KeyEntry entry) {
     try {
       return parser.parseFrom(entry.value());
     } catch (InvalidProtocolBufferException e) {

@@ -69,10 +69,13 @@ public final class CatalogEditor {
         .host(request.getNamespace(), request.getName())
         .filter(host -> isSilentSince(host, request.getSilentSinceMillis()))
         .ifPresent(host -> {
-          if (request.getLostServiceId().isEmpty()) {
+          if (!request.getLostServiceId().isEmpty()) {
+            removeLost(host, request.getLostServiceId());
+          } else if (request.getSilentSinceMillis() == 0) {
             remove(host);
           } else {
-            removeLost(host, request.getLostServiceId());
+            // Its other leases may be renewed, or be kept by a guard or a floor.
+            writer.deleteHost(host);
           }
         });
     return edited(edits);
@@ -182,9 +185,11 @@ public final class CatalogEditor {
   }
 
   private void silence(Host host, Lease lease) {
-    // Instances that were registered again after an earlier silence are no longer lost.
+    // Instances that were registered again after an earlier silence are no longer lost. The others
+    // must not add up without limit, since one revision may delete them all.
     if (host.getSilentSinceMillis() == 0) {
-      writer.deleteLost(host, key -> state.instance(key).isPresent());
+      boolean areTooMany = lostCount(host) > HostRules.SERVICES_MAX;
+      writer.deleteLost(host, key -> areTooMany || state.instance(key).isPresent());
     }
     lease.instances().forEach(key -> writer.putLost(host, state.instance(key).orElseThrow()));
     long since = host.getSilentSinceMillis();
@@ -200,9 +205,9 @@ public final class CatalogEditor {
   }
 
   private void remove(Host host) {
-    List<Long> leaseIds = catalog().leaseIds(host);
     writer.deleteHost(host);
-    leaseIds.forEach(leaseId -> state.lease(leaseId).ifPresent(state::revoke));
+    // Former leases end by themselves. Their number has no limit, but a revision needs one.
+    host.getLeaseIdsList().forEach(leaseId -> state.lease(leaseId).ifPresent(state::revoke));
   }
 
   private void removeLost(Host host, String serviceId) {

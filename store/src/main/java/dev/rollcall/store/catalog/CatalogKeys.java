@@ -22,21 +22,26 @@ import java.util.HexFormat;
  * </pre>
  */
 final class CatalogKeys {
+  static final String HOST = "host/";
+  static final String SERVICE = "service/";
+  static final String LOST = "lost/";
+  static final String LEASE = "lease/";
+  static final String LEASE_OF = "lease-of/";
   static final String SILENT = "silent/";
   static final String CHANGED = "changed/";
 
   private CatalogKeys() {}
 
   static String hosts(String foldedNamespace) {
-    return "host/" + foldedNamespace + "/";
+    return HOST + foldedNamespace + "/";
   }
 
   static String host(Host host) {
-    return "host/" + path(host);
+    return HOST + path(host);
   }
 
   static String services(Host host) {
-    return "service/" + path(host) + "/";
+    return SERVICE + path(host) + "/";
   }
 
   static String service(Host host, InstanceKey key) {
@@ -44,7 +49,7 @@ final class CatalogKeys {
   }
 
   static String lost(Host host) {
-    return "lost/" + path(host) + "/";
+    return LOST + path(host) + "/";
   }
 
   static String lost(Host host, InstanceKey key) {
@@ -77,15 +82,15 @@ final class CatalogKeys {
 
   /** Returns the key of the host in a key that begins with {@link #SILENT}. */
   static String silentHost(String key) {
-    return "host/" + key.substring(key.indexOf('/', SILENT.length()) + 1);
+    return HOST + key.substring(key.indexOf('/', SILENT.length()) + 1);
   }
 
   static String lease(long leaseId) {
-    return "lease/" + leaseId;
+    return LEASE + leaseId;
   }
 
   static String leases(Host host) {
-    return "lease-of/" + path(host) + "/";
+    return LEASE_OF + path(host) + "/";
   }
 
   static String silent(Host host) {

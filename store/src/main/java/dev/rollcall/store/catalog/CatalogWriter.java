@@ -182,7 +182,7 @@ final class CatalogWriter {
     state.edit(edit);
   }
 
-  private static ByteString bytes(MessageLite message) {
+  static ByteString bytes(MessageLite message) {
     return ByteString.copyFrom(ProtoBytes.of(message));
   }
 }

@@ -495,12 +495,13 @@ public sealed interface Command {
   /** Records a host, and describes instances on it. The namespace is converted to lower case. */
   record PutHost(PutHostRequest request) implements Command {
     public PutHost {
-      InvalidRequest.throwIf(HostRules.request(request));
       var folded = request.toBuilder();
       folded
           .getHostBuilder()
           .setNamespace(ServiceKey.foldedNamespace(request.getHost().getNamespace()));
       request = folded.build();
+      // Only now: members check the folded request, which may be larger, and stop if it is invalid.
+      InvalidRequest.throwIf(HostRules.request(request));
     }
   }
 

@@ -111,8 +111,8 @@ public final class KeyDraft {
 
   /**
    * Returns whether the replaced values are too large for one row of the change log. Nodes check
-   * this before a command enters the log. It is not checked when the command is applied, since
-   * older versions do not check it, and all members must reach the same state.
+   * this before a command enters the log. Below feature level 6 it is not checked when the command
+   * is applied, since older versions do not check it, and all members must reach the same state.
    */
   public boolean exceedsReplacementLimit() {
     return bytesReplaced > limits.bytes();

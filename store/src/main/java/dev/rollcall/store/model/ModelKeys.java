@@ -182,6 +182,7 @@ final class ModelKeys {
     private final List<KeyEntry> keysAfter = new ArrayList<>(entries);
     private final boolean putOfSameValueCreatesRevision;
     private long bytesRead;
+    private long bytesReplaced;
 
     private Trial(String namespace, long revision, boolean isRequested) {
       this.namespace = namespace;
@@ -212,6 +213,7 @@ final class ModelKeys {
               .toList();
       return deleted.size() > keysMax()
           || deleted.stream().mapToLong(ModelKeys::size).sum() > bytesMax()
+          || (levels.agreed() >= 6 && bytesReplaced > bytesMax())
           || bytesRead > readBytesMax();
     }
 
@@ -303,6 +305,7 @@ final class ModelKeys {
               revision,
               before.map(KeyEntry::version).orElse(0L) + 1,
               leaseId);
+      bytesReplaced += before.isPresent() ? size(before.get()) : 0;
       before.ifPresent(keysAfter::remove);
       keysAfter.add(now);
       changes.add(new Change.KeyPut(now, before));
