@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Keeps the deadlines of leases in the leader's memory, and proposes the end of lapsed ones. Used
@@ -52,7 +53,7 @@ public final class LeaseExpirer {
    */
   static final int BATCH_ITEMS_MAX = 1_000;
 
-  /** The same limit for the bytes of keys and values. */
+  /** The same limit for the bytes of keys and values, including those of the catalog. */
   static final long BATCH_KEY_BYTES_MAX = 4 << 20;
 
   /** The time after which a spared lease is checked again. */
@@ -78,6 +79,7 @@ public final class LeaseExpirer {
   // 0 while idle.
   private long term;
   private LongSupplier uptimeNanos = () -> Long.MAX_VALUE;
+  private LongUnaryOperator catalogBytes = leaseId -> 0;
   private volatile BooleanSupplier isOverloaded = () -> false;
   private volatile int lapsed;
   private final LongAdder expired = new LongAdder();
@@ -134,6 +136,14 @@ public final class LeaseExpirer {
    */
   void expectReturningFleet(LongSupplier sinceFirstLeaderNanos) {
     uptimeNanos = sinceFirstLeaderNanos;
+  }
+
+  /**
+   * Sets the size of the records in the catalog that end with a lease. Set once, before the apply
+   * thread runs.
+   */
+  void countCatalog(LongUnaryOperator bytesOfLease) {
+    catalogBytes = bytesOfLease;
   }
 
   /** See {@link Registry#spareLeasesWhile}. Thread-safe. */
@@ -372,7 +382,7 @@ public final class LeaseExpirer {
       items += leases.find(timers.id(slot)).map(lease -> lease.instances().size()).orElse(0);
       var claim = leases.keyUsage(timers.id(slot));
       items += claim.keys();
-      keyBytes += claim.bytes();
+      keyBytes += claim.bytes() + catalogBytes.applyAsLong(timers.id(slot));
     }
     return Arrays.copyOf(batch, count);
   }

@@ -17,6 +17,7 @@ import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.request.Consistency;
 import dev.rollcall.server.traffic.RequestMeter;
 import dev.rollcall.store.RegistryStore;
+import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Outcome;
 import dev.rollcall.store.command.Request;
@@ -105,6 +106,7 @@ public final class Registry implements AutoCloseable {
             clock,
             limits.expiryBatchesMax());
     expirer.expectReturningFleet(this::sinceFirstLeaderNanos);
+    expirer.countCatalog(leaseId -> new Catalog(store.keyView()).bytesOfLease(leaseId));
     members = new MemberClocks(clock);
     stamps = new ReplicatedClock(clock, this::agreedMillis, () -> store.status().wallMillis());
     var deadlines = new DeadlineProposer(store::nextDeadlineMillis, this::propose, stamps);

@@ -54,6 +54,19 @@ class LeaseExpirerTest {
   }
 
   @Test
+  void leasesOfLargeHostsEndInSeveralCommands() {
+    expirer.countCatalog(leaseId -> LeaseExpirer.BATCH_KEY_BYTES_MAX);
+    addLease(1, 1_000);
+    addLease(2, 1_000);
+    lead();
+    confirmFor(Duration.ofSeconds(2));
+
+    assertThat(proposed)
+        .extracting(Proposed::ids)
+        .containsExactlyInAnyOrder(List.of(1L), List.of(2L));
+  }
+
+  @Test
   void endOfARenewedLeaseIsNotProposed() {
     addLease(1, 1_000);
     lead();
