@@ -21,6 +21,9 @@ public final class ConsulNames {
   /** The header in which an agent names its host when it forwards a request. */
   public static final String HOST_HEADER = "X-Rollcall-Host";
 
+  /** The header with the namespace of that host; missing if the agent cannot record it. */
+  public static final String HOST_NAMESPACE_HEADER = "X-Rollcall-Host-Namespace";
+
   /** The id of the check that passes while the agent of a host renews its lease. */
   public static final String SERF_CHECK = "serfHealth";
 

@@ -7,7 +7,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
-import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.kv.KeyEntry;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -124,15 +123,15 @@ record KvSession(
   /**
    * Returns whether the session must end. Once true, it is true for all later catalogs.
    *
-   * @param catalog not older than the session
+   * @param history of a catalog that is not older than the session
    */
-  boolean hasFailed(Catalog catalog) {
+  boolean hasFailed(CheckHistory history) {
     return switch (supervision) {
       case NONE, RENEW -> false;
-      case CHECK -> checks.failedSince(catalog, createIndex).isPresent();
+      case CHECK -> checks.failedSince(history, createIndex).isPresent();
       case RENEW_AND_CHECK ->
-          checks.failedSince(catalog, createIndex).isPresent()
-              || !checks.hasHostSince(catalog, createIndex);
+          checks.failedSince(history, createIndex).isPresent()
+              || !checks.hasHostSince(history, createIndex);
     };
   }
 

@@ -1,6 +1,5 @@
 package dev.rollcall.server.gateway.consul;
 
-import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.wire.consul.ConsulNames;
 import java.util.List;
 import java.util.Optional;
@@ -25,14 +24,15 @@ record SessionChecks(
   /**
    * Reads the body of a request. An empty {@code Checks} or {@code NodeChecks} clears both lists.
    *
-   * @param agent the host that has sent the request; empty if it is unknown
+   * @param namespace the namespace of the request
    */
-  static SessionChecks of(KvJson body, String namespace, String agent) {
+  static SessionChecks of(KvJson body, String namespace, SessionOrigin origin) {
     List<String> checks = body.has("Checks") ? body.texts("Checks") : DEFAULT;
     List<String> nodeChecks = body.has("NodeChecks") ? body.texts("NodeChecks") : DEFAULT;
+    String node = body.text("Node").isEmpty() ? origin.host() : body.text("Node");
     return new SessionChecks(
-        namespace,
-        body.text("Node").isEmpty() ? agent : body.text("Node"),
+        origin.is(node) ? origin.namespace().orElse(namespace) : namespace,
+        node,
         checks.equals(DEFAULT) || nodeChecks.isEmpty() ? List.of() : checks,
         checks.isEmpty() ? List.of() : nodeChecks,
         body.objects("ServiceChecks").stream().map(check -> check.text("ID")).toList());
@@ -44,19 +44,19 @@ record SessionChecks(
   }
 
   /** Returns whether the host has existed since a revision. */
-  boolean hasHostSince(Catalog catalog, long revision) {
+  boolean hasHostSince(CheckHistory history, long revision) {
     return !node.isEmpty()
-        && catalog
+        && history
             .host(namespace, node)
             .filter(it -> it.getCreateRevision() <= revision)
             .isPresent();
   }
 
   /** Returns a check that was missing or critical at some time since a revision. */
-  Optional<String> failedSince(Catalog catalog, long revision) {
+  Optional<String> failedSince(CheckHistory history, long revision) {
     return ids().stream()
         .filter(id -> {
-          long healthySince = catalog.healthySince(namespace, node, id);
+          long healthySince = history.healthySince(namespace, node, id);
           return healthySince == 0 || healthySince > revision;
         })
         .findFirst();

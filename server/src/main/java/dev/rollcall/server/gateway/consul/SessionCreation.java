@@ -58,8 +58,8 @@ final class SessionCreation {
   String create(HttpCall call, Call registryCall, ConsulQuery query) {
     var body = new KvJson(KvJson.parse(call), "the body");
     var settings = SessionSettings.of(body);
-    var checks =
-        SessionChecks.of(body, query.namespace(), call.header(ConsulNames.HOST_HEADER).orElse(""));
+    var origin = SessionOrigin.of(call);
+    var checks = SessionChecks.of(body, query.namespace(), origin);
     // First of all, since the refusals below tell which hosts and checks exist.
     Answers.await(
         handler.permit(
@@ -75,7 +75,7 @@ final class SessionCreation {
               .formatted(settings.ttl(), Features.HOSTS_LEVEL));
     }
     Supervision supervision =
-        hasHosts ? supervision(call, checks, ttl.isPresent(), view.catalog()) : Supervision.NONE;
+        hasHosts ? supervision(origin, checks, ttl.isPresent(), view.catalog()) : Supervision.NONE;
     ByteString value =
         KvWrites.value(KvSession.encode(settings, checks, supervision).toByteArray());
     store.skipFirstRevision(registryCall);
@@ -91,18 +91,23 @@ final class SessionCreation {
   }
 
   private Supervision supervision(
-      HttpCall call, SessionChecks checks, boolean hasTtl, Catalog catalog) {
-    if (checks.hasHostSince(catalog, Long.MAX_VALUE)) {
+      SessionOrigin origin, SessionChecks checks, boolean hasTtl, Catalog catalog) {
+    boolean isOnOrigin = origin.is(checks.node());
+    if (isOnOrigin && origin.isUnrecorded()) {
+      return Supervision.NONE; // a host of this name is another machine
+    }
+    var history = new CheckHistory(catalog);
+    if (checks.hasHostSince(history, Long.MAX_VALUE)) {
       checks
-          .failedSince(catalog, Long.MAX_VALUE)
+          .failedSince(history, Long.MAX_VALUE)
           .ifPresent(
               id -> refuse(id, catalog.check(checks.namespace(), checks.node(), id).isEmpty()));
       return hasTtl ? Supervision.CHECK : Supervision.RENEW_AND_CHECK;
     }
-    if (isFromUnknownAgent(call, checks.namespace(), catalog)) {
+    if (origin.isUnrecorded()) {
       return Supervision.NONE;
     }
-    if (!checks.node().isEmpty() && !checks.node().equals(members.get().self())) {
+    if (isOnOrigin || !(checks.node().isEmpty() || checks.node().equals(members.get().self()))) {
       throw ConsulQuery.refusal(
           500, "Missing node registration: there is no host '%s'".formatted(checks.node()));
     }
@@ -119,16 +124,6 @@ final class SessionCreation {
         isMissing && !check.equals(ConsulNames.SERF_CHECK)
             ? "Missing check '%s' registration".formatted(check)
             : "Check '%s' is in critical state".formatted(check));
-  }
-
-  /**
-   * Returns whether a request comes from an agent whose host and checks the registry does not have.
-   * Agents of earlier versions do not name their host; they add only the headers of a proxy.
-   */
-  private static boolean isFromUnknownAgent(HttpCall call, String namespace, Catalog catalog) {
-    return call.header(ConsulNames.HOST_HEADER)
-        .map(host -> catalog.host(namespace, host).isEmpty())
-        .orElseGet(() -> call.header("Via").isPresent() && call.header("Forwarded").isPresent());
   }
 
   /** Writes the key of a session. If that fails, the lease is revoked. */

@@ -8,7 +8,6 @@ import dev.rollcall.server.request.Caller;
 import dev.rollcall.server.request.ReadView;
 import dev.rollcall.server.request.Refused;
 import dev.rollcall.server.request.RequestHandler;
-import dev.rollcall.store.catalog.Catalog;
 import dev.rollcall.store.command.Command;
 import dev.rollcall.store.command.Request;
 import dev.rollcall.store.kv.KeyView;
@@ -38,6 +37,9 @@ final class SessionMonitor {
 
   /** The pause after a pass, as a multiple of its computing time. */
   private static final int PAUSE_FACTOR = 20;
+
+  /** That time includes stops of the whole process, which must not keep locks for minutes. */
+  private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
   private static final int REVOCATIONS_AT_ONCE = 100;
   private static final int RENEWALS_AT_ONCE = 10_000;
@@ -73,9 +75,7 @@ final class SessionMonitor {
     if (isRunning.getAndSet(true)) {
       return;
     }
-    long now = clock.nanoTime();
-    boolean isChanged = handler.view(Caller.NODE).status().revision() != checkedRevision;
-    if (now - nextPassNanos < 0 || !(isChanged || now - nextRenewalNanos >= 0)) {
+    if (!isDue()) {
       isRunning.set(false);
       return;
     }
@@ -92,19 +92,28 @@ final class SessionMonitor {
         });
   }
 
+  /** Returns whether it is time for a pass. */
+  boolean isDue() {
+    long now = clock.nanoTime();
+    boolean isChanged = handler.view(Caller.NODE).status().revision() != checkedRevision;
+    return now - nextPassNanos >= 0 && (isChanged || now - nextRenewalNanos >= 0);
+  }
+
   /** Examines all sessions once, and waits for the results. */
   void pass() {
     long begin = clock.nanoTime();
     ReadView view = handler.view(Caller.NODE);
     long revision = view.status().revision();
     KeyView keys = view.keys(KvStore.READ);
-    Catalog catalog = view.catalog(); // after the keys, so that it is not older than a session
+    // After the keys, so that the catalog is not older than a session.
+    var history = new CheckHistory(view.catalog());
     List<KvSession> sessions =
         KvSelection.SESSIONS.entries(keys).stream()
             .flatMap(entry -> KvSession.of(entry).stream())
             .toList();
-    List<KvSession> failed = sessions.stream().filter(it -> it.hasFailed(catalog)).toList();
-    nextPassNanos = begin + (clock.nanoTime() - begin) * PAUSE_FACTOR;
+    List<KvSession> failed = sessions.stream().filter(it -> it.hasFailed(history)).toList();
+    long end = clock.nanoTime();
+    nextPassNanos = end + Math.min((end - begin) * PAUSE_FACTOR, PAUSE_NANOS_MAX);
     batches(failed, REVOCATIONS_AT_ONCE).forEach(this::revoke);
     checkedRevision = revision;
     if (begin - nextRenewalNanos >= 0) {

@@ -15,6 +15,7 @@ import dev.rollcall.server.Scrape;
 import dev.rollcall.server.TestClient;
 import dev.rollcall.server.TestNode;
 import dev.rollcall.v1.CheckStatus;
+import dev.rollcall.v1.ConsulService;
 import dev.rollcall.v1.GrantLeaseRequest;
 import dev.rollcall.v1.HealthCheck;
 import dev.rollcall.v1.Host;
@@ -77,6 +78,7 @@ class ConsulSessionsTest {
     return node.exchange(
         node.request("/v1/session/create")
             .header(ConsulNames.HOST_HEADER, host)
+            .header(ConsulNames.HOST_NAMESPACE_HEADER, "default")
             .PUT(BodyPublishers.ofString(body)));
   }
 
@@ -166,6 +168,47 @@ class ConsulSessionsTest {
     putHost("h1", lease);
     awaitEnd(second);
     assertThat(list("info/" + other)).hasSize(1);
+  }
+
+  @Test
+  void sessionEndsWithTheCheckOfAService() {
+    long lease = lease("", DAY_MILLIS);
+    describe(lease, "a", CHECK_STATUS_PASSING);
+    describe(lease, "b", CHECK_STATUS_PASSING);
+    String first = id(createOn("h1", "{\"ServiceChecks\": [{\"ID\": \"a\"}]}"));
+    String second = id(createOn("h1", "{\"ServiceChecks\": [{\"ID\": \"b\"}]}"));
+
+    describe(lease, "b", CHECK_STATUS_CRITICAL);
+
+    awaitEnd(second);
+    assertThat(list("info/" + first)).hasSize(1);
+  }
+
+  /** Describes a service of the host {@code h1}, with a check of the same id. */
+  private void describe(long lease, String id, CheckStatus status) {
+    var check = HealthCheck.newBuilder().setId(id).setStatus(status);
+    var request =
+        PutHostRequest.newBuilder()
+            .setHost(Host.newBuilder().setName("h1").setAddress("127.0.0.1").addLeaseIds(lease))
+            .addServices(ConsulService.newBuilder().setId(id).setName(id).addChecks(check));
+    var unused = HostsGrpc.newBlockingStub(client.channel()).putHost(request.build());
+  }
+
+  /** Such a session would outlive its host. */
+  @Test
+  void sessionIsRefusedUntilTheAgentHasRecordedItsHost() {
+    assertThat(createOn("h1", "{}").body()).startsWith("Missing node registration");
+  }
+
+  @Test
+  void sessionDoesNotDependOnAnotherMachineThatHasTheNameOfItsHost() {
+    putHost("h1", lease("", DAY_MILLIS), CHECK_STATUS_CRITICAL);
+    var unrecorded =
+        node.request("/v1/session/create")
+            .header(ConsulNames.HOST_HEADER, "h1")
+            .PUT(BodyPublishers.ofString("{\"Checks\": [\"disk\"]}"));
+
+    assertThat(node.exchange(unrecorded).statusCode()).isEqualTo(200);
   }
 
   @Test

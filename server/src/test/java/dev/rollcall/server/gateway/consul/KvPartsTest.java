@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ class KvPartsTest {
                   return method.invoke(handler, arguments);
                 });
     var minutes = new AtomicLong();
-    var monitor = new SessionMonitor(recording, aheadBy(minutes));
+    var monitor = new SessionMonitor(recording, aheadBy(minutes::get));
 
     for (int minute : List.of(0, 30, 61)) {
       minutes.set(minute);
@@ -78,11 +79,21 @@ class KvPartsTest {
     assertThat(renewals).containsExactly(List.of(lease), List.of(lease));
   }
 
-  private static Clock aheadBy(AtomicLong minutes) {
+  @Test
+  void stopOfTheProcessDuringAPassDoesNotDelayTheNextOne() {
+    // A minute passes between any two readings of the clock.
+    var monitor = new SessionMonitor(handler, aheadBy(new AtomicLong()::incrementAndGet));
+    monitor.pass();
+    node.json("PUT", "/v1/session/create", "");
+
+    assertThat(monitor.isDue()).isTrue();
+  }
+
+  private static Clock aheadBy(LongSupplier minutes) {
     return new Clock() {
       @Override
       public long nanoTime() {
-        return Clock.SYSTEM.nanoTime() + TimeUnit.MINUTES.toNanos(minutes.get());
+        return Clock.SYSTEM.nanoTime() + TimeUnit.MINUTES.toNanos(minutes.getAsLong());
       }
 
       @Override

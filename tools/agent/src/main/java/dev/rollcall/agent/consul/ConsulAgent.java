@@ -62,7 +62,7 @@ public final class ConsulAgent implements AutoCloseable {
                 IDLE_TIMEOUT,
                 AgentRoutes.all(services),
                 AgentRoutes::isProxied,
-                new NodeProxy(services.host().name(), nodeSet, tls),
+                new SessionDelay(services, new NodeProxy(services.host(), nodeSet, tls)),
                 (status, message) -> new TextResponse(status, "text/plain", message)));
     return new ConsulAgent(
         server, services, Thread.ofVirtual().name("consul-members").start(nodeSet));

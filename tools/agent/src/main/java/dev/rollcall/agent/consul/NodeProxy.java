@@ -1,6 +1,7 @@
 package dev.rollcall.agent.consul;
 
 import dev.rollcall.agent.http.TextResponse;
+import dev.rollcall.agent.registry.Host;
 import dev.rollcall.agent.registry.Nodes;
 import dev.rollcall.wire.consul.ConsulNames;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class NodeProxy extends ProxyHandler {
   private static final String NO_LEADER = "\"\"";
   private static final String PROBE = "/v1/status/leader";
 
-  private final String hostName;
+  private final Host host;
   private final Nodes<URI> nodes;
   private final Optional<Supplier<SSLContext>> tls;
   private final Set<PendingRequest> pending = ConcurrentHashMap.newKeySet();
@@ -64,8 +65,8 @@ final class NodeProxy extends ProxyHandler {
    *
    * @param tls supplies the TLS context for nodes with TLS
    */
-  NodeProxy(String hostName, Nodes<URI> nodes, Optional<Supplier<SSLContext>> tls) {
-    this.hostName = hostName;
+  NodeProxy(Host host, Nodes<URI> nodes, Optional<Supplier<SSLContext>> tls) {
+    this.host = host;
     this.nodes = nodes;
     this.tls = tls;
   }
@@ -200,7 +201,9 @@ final class NodeProxy extends ProxyHandler {
     super.copyRequestHeaders(request, proxied);
     proxied.headers(headers -> {
       headers.remove(HttpHeader.HOST);
-      headers.put(ConsulNames.HOST_HEADER, hostName);
+      headers.put(ConsulNames.HOST_HEADER, host.name());
+      headers.remove(ConsulNames.HOST_NAMESPACE_HEADER);
+      host.recordNamespace().ifPresent(it -> headers.put(ConsulNames.HOST_NAMESPACE_HEADER, it));
     });
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.agent.registry;
 
 import dev.rollcall.v1.HealthCheck;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The host whose services the agent registers. Thread-safe. */
@@ -12,6 +13,7 @@ public final class Host {
   private final List<Runnable> moveListeners = new CopyOnWriteArrayList<>();
   private volatile String address;
   private volatile List<HealthCheck> checks = List.of();
+  private volatile Optional<String> recordNamespace = Optional.empty();
 
   /** Creates a host; the accessors describe the parameters. */
   public Host(String name, String address, boolean isAddressConfigured, String zone) {
@@ -48,6 +50,15 @@ public final class Host {
 
   void setChecks(List<HealthCheck> latest) {
     checks = List.copyOf(latest);
+  }
+
+  /** The namespace in which the host is or will be recorded; empty while that is refused. */
+  public Optional<String> recordNamespace() {
+    return recordNamespace;
+  }
+
+  void setRecordNamespace(Optional<String> namespace) {
+    recordNamespace = namespace;
   }
 
   /** Returns the host as the registry records it, without leases. */

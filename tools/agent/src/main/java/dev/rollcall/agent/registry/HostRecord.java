@@ -178,12 +178,12 @@ final class HostRecord {
   }
 
   private void put(boolean completes) {
-    List<Long> own = leases.own();
-    if (recorded != null && !own.containsAll(recorded.getLeaseIdsList())) {
-      isComplete = false; // the host has ended with one of its leases
-      isInterrupted = true;
-    }
     try {
+      List<Long> own = leases.own(); // refused to an agent whose role may only read
+      if (recorded != null && !own.containsAll(recorded.getLeaseIdsList())) {
+        isComplete = false; // the host has ended with one of its leases
+        isInterrupted = true;
+      }
       send(own, completes);
     } catch (RegistryException.Refused | RegistryException.InvalidRequest e) {
       refused(e);

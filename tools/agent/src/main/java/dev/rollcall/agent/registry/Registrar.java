@@ -129,6 +129,7 @@ public final class Registrar implements Runnable {
     this.log = log;
     leases = new HostLeases(registry, ttl, file, rounds::request, log);
     hostRecord = new HostRecord(host, registry, leases, nanoTime, log);
+    host.setRecordNamespace(Optional.of(registry.namespace()));
     takeoverDeadlineNanos = nanoTime.getAsLong() + TAKEOVER_TIMEOUT.toNanos();
   }
 
@@ -356,7 +357,12 @@ public final class Registrar implements Runnable {
     } catch (RegistryException e) {
       failed(round, "the host cannot be recorded", e);
     }
-    return round.unreachable == null;
+    if (round.unreachable != null) {
+      return false;
+    }
+    host.setRecordNamespace(
+        hostRecord.isRecorded() ? Optional.of(registry.namespace()) : Optional.empty());
+    return true;
   }
 
   private void addChanges(Round round) {

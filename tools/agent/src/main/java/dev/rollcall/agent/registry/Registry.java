@@ -25,6 +25,9 @@ import java.util.function.Supplier;
  * RegistryException}, and can be repeated.
  */
 interface Registry {
+  /** Returns the namespace of the requests; does not block. */
+  String namespace();
+
   /** Grants a lease; returns its id. */
   long grant(Duration ttl);
 
@@ -78,6 +81,11 @@ interface Registry {
    * @param endpoints returns the configured nodes
    */
   record OfClient(RegistryClient client, Supplier<List<String>> endpoints) implements Registry {
+    @Override
+    public String namespace() {
+      return client.namespace();
+    }
+
     @Override
     public long grant(Duration ttl) {
       return client.leases().grant(ttl).id();

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.rollcall.agent.http.LocalServer;
 import dev.rollcall.agent.http.OwnNames;
 import dev.rollcall.agent.http.TextResponse;
+import dev.rollcall.agent.registry.Host;
 import dev.rollcall.agent.registry.Nodes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -93,7 +94,7 @@ class NodeProxyTest {
             Duration.ofMinutes(1),
             List.of(),
             path -> true,
-            new NodeProxy("host-1", nodes, Optional.empty()),
+            new NodeProxy(new Host("host-1", "127.0.0.1", false, ""), nodes, Optional.empty()),
             (status, message) -> new TextResponse(status, "text/plain", message));
     try (var server = LocalServer.start(ANY_PORT, OwnNames.privateOnly(), service)) {
       URI agent = node(server.port());

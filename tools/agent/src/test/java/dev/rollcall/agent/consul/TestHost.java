@@ -50,6 +50,12 @@ final class TestHost implements AutoCloseable {
   private volatile CheckResult probeResult = CheckResult.GOOD;
 
   TestHost(Path directory) throws IOException, InterruptedException {
+    this(directory, "default");
+    startRegistrar();
+  }
+
+  /** Starts a host whose agent writes nothing until {@link #startRegistrar}. */
+  TestHost(Path directory, String namespace) throws IOException, InterruptedException {
     this.directory = directory;
     node =
         RegistryServer.start(
@@ -57,10 +63,13 @@ final class TestHost implements AutoCloseable {
             "--client-listen=127.0.0.1:0",
             "--peer-listen=127.0.0.1:0",
             "--http-listen=127.0.0.1:0");
-    client = RegistryClient.builder().endpoints(node.clientAddress().toString()).build();
+    client =
+        RegistryClient.builder()
+            .endpoints(node.clientAddress().toString())
+            .namespace(namespace)
+            .build();
     registrar = registrar();
     registrarThread = new Thread(registrar);
-    registrarThread.start();
     URI http = nodeHttp();
     agent =
         ConsulAgent.start(
@@ -69,6 +78,10 @@ final class TestHost implements AutoCloseable {
             consulServices(registrar),
             () -> List.of(http),
             Optional.empty());
+  }
+
+  void startRegistrar() {
+    registrarThread.start();
   }
 
   private Registrar registrar() {

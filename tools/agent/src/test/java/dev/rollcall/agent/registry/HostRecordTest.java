@@ -24,6 +24,7 @@ class HostRecordTest {
 
   private final RecordedRegistry registry = new RecordedRegistry();
   private final List<String> messages = new ArrayList<>();
+  private final Host host = new Host("h", "10.0.0.7", false, "");
   @TempDir private Path directory;
   private Registrar registrar;
   private long nowNanos;
@@ -31,7 +32,6 @@ class HostRecordTest {
   @BeforeEach
   void start() {
     registry.setHasHosts(true);
-    var host = new Host("h", "10.0.0.7", false, "");
     var file = new LeaseFile(directory.resolve("leases"), host, messages::add);
     registrar =
         new Registrar(registry, host, Duration.ofSeconds(15), file, () -> nowNanos, messages::add);
@@ -138,6 +138,20 @@ class HostRecordTest {
     registry.setHostInUse(false);
     nowNanos += HostRecord.RETRY.toNanos();
     assertThat(round()).contains("host [1] describes w");
+  }
+
+  @Test
+  void agentThatMayOnlyReadRarelyAsksForALease() {
+    registry.setReadOnly(true);
+    registrar.complete();
+    assertThat(registrar.synchronizeRegistry()).as("nothing is left to do").isTrue();
+    round();
+    assertThat(registry.refusedCount()).isEqualTo(1);
+    assertThat(host.recordNamespace()).isEmpty();
+    registry.setReadOnly(false);
+    nowNanos += HostRecord.RETRY.toNanos();
+    assertThat(round()).contains("host [1]");
+    assertThat(host.recordNamespace()).contains("default");
   }
 
   @Test

@@ -30,6 +30,7 @@ final class RecordedRegistry implements Registry {
   private int refusedCount;
   private boolean hasHosts;
   private boolean isHostInUse;
+  private boolean isReadOnly;
   private Map<String, String> lastMetadata = Map.of();
 
   void setUnreachable(boolean value) {
@@ -64,6 +65,11 @@ final class RecordedRegistry implements Registry {
   /** Sets whether the feature level of the cluster allows hosts. */
   void setHasHosts(boolean value) {
     hasHosts = value;
+  }
+
+  /** Sets whether leases are refused. */
+  void setReadOnly(boolean value) {
+    isReadOnly = value;
   }
 
   void setHostInUse(boolean value) {
@@ -116,7 +122,16 @@ final class RecordedRegistry implements Registry {
   }
 
   @Override
+  public String namespace() {
+    return "default";
+  }
+
+  @Override
   public long grant(Duration ttl) {
+    if (isReadOnly) {
+      refusedCount++;
+      throw new RegistryException.Refused(Reason.NOT_PERMITTED, "it may only read", 0, null);
+    }
     recordCall("lease");
     return ++lastLeaseId;
   }
