@@ -12,6 +12,7 @@ import dev.rollcall.store.instance.ServiceSummary;
 import dev.rollcall.v1.Host;
 import dev.rollcall.wire.ConsulMetadata;
 import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,9 @@ final class Hosts {
     }
     catalog
         .hosts(ServiceKey.DEFAULT_NAMESPACE, "")
-        .forEach(host ->
+        // A new machine often gets the address of a dead one.
+        .sorted(Comparator.comparing(host -> host.getSilentSinceMillis() != 0))
+        .forEachOrdered(host ->
             entry(entries, host.getAddress())
                 .filter(entry -> entry.host.isEmpty())
                 .ifPresent(entry -> entry.host = Optional.of(host.getName())));

@@ -10,6 +10,10 @@ import dev.rollcall.server.TestNode;
 import dev.rollcall.server.config.StartFailure;
 import dev.rollcall.testkit.node.FreePorts;
 import dev.rollcall.v1.AccessMode;
+import dev.rollcall.v1.GrantLeaseRequest;
+import dev.rollcall.v1.Host;
+import dev.rollcall.v1.HostsGrpc;
+import dev.rollcall.v1.PutHostRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -91,6 +95,30 @@ class DnsTest {
       assertThat(data(query("consul.service.consul.", Type.SRV)))
           .containsExactly("1 256 %d 7f000001.addr.consul.".formatted(server.httpAddress().port()));
       assertThat(data(query("consul.", Type.NS))).containsExactly("127.0.0.1.node.dc1.consul.");
+    }
+  }
+
+  @Test
+  void addressOfASilentHostHasTheNameOfItsSuccessor() throws IOException {
+    try (var server = TestNode.single(directory, "--dns-listen=" + listen);
+        var client = new TestClient(server.clientAddress());
+        var http = new HttpNode(server.httpAddress())) {
+      var grant = GrantLeaseRequest.newBuilder().setTtlMillis(3_000).build();
+      long lease = client.registration().grantLease(grant).getLeaseId();
+      var host = Host.newBuilder().setName("h1").setAddress("10.0.0.1").addLeaseIds(lease);
+      var unused =
+          HostsGrpc.newBlockingStub(client.channel())
+              .putHost(PutHostRequest.newBuilder().setHost(host).build());
+      var critical = http.get("/v1/health/state/critical");
+      if (!critical.body().contains("h1")) {
+        String index = critical.headers().firstValue("X-Consul-Index").orElseThrow();
+        critical = http.get("/v1/health/state/critical?wait=30s&index=" + index);
+      }
+      assertThat(critical.body()).contains("h1");
+      register(http, "h2", "10.0.0.1", "passing");
+
+      assertThat(data(query("1.0.0.10.in-addr.arpa.", Type.PTR)))
+          .containsExactly("h2.node.dc1.consul.");
     }
   }
 
