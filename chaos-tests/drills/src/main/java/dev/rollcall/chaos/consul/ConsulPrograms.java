@@ -45,28 +45,21 @@ final class ConsulPrograms implements AutoCloseable {
   /** Registers an instance, like Registrator for a container. */
   private void register() {
     count++;
-    require("GET", "/v1/status/leader", "");
-    require(
-        "PUT",
-        "/v1/agent/service/register?replace-existing-checks=false",
-        """
-        {"ID":"%s","Name":"%s","Tags":[],"Port":8080,"Address":"127.0.0.1",
-        "Check":{"TTL":"600s","Status":"passing"},"Checks":null}
-        """
-            .formatted(latest(), SERVICE));
+    testbed.http().get("/v1/status/leader");
+    testbed
+        .http()
+        .require(
+            "PUT",
+            "/v1/agent/service/register?replace-existing-checks=false",
+            """
+            {"ID":"%s","Name":"%s","Tags":[],"Port":8080,"Address":"127.0.0.1",
+            "Check":{"TTL":"600s","Status":"passing"},"Checks":null}
+            """
+                .formatted(latest(), SERVICE));
   }
 
   private String latest() {
     return "host:%s:%d".formatted(SERVICE, count);
-  }
-
-  private String require(String method, String path, String body) {
-    var response = testbed.send(method, path, body);
-    if (response.statusCode() != 200) {
-      throw new ChaosFailure(
-          "%s %s: %d %s".formatted(method, path, response.statusCode(), response.body()));
-    }
-    return response.body();
   }
 
   private void awaitInstance(String event) {
@@ -100,12 +93,12 @@ final class ConsulPrograms implements AutoCloseable {
   /** Restarts the agent: its services must stay registered, and accept further heartbeats. */
   void restartAgent() {
     queries.forEach(BlockingQueryClient::close);
-    String before = require("GET", "/v1/agent/services", "");
+    String before = testbed.http().get("/v1/agent/services");
     testbed.restartAgent();
-    if (!require("GET", "/v1/agent/services", "").equals(before)) {
+    if (!testbed.http().get("/v1/agent/services").equals(before)) {
       throw new ChaosFailure("the agent has lost services");
     }
-    String passing = require("GET", "/v1/health/service/js?passing", "");
+    String passing = testbed.http().get("/v1/health/service/js?passing");
     if (!passing.contains(JS)) {
       throw new ChaosFailure("the application of npm's consul is not passing: " + passing);
     }
