@@ -172,6 +172,7 @@ final class Node implements AutoCloseable {
             () -> parts.stopListeners().removed().accept(identity.nodeId()));
     registry.onWrite(parts.metrics().writes());
     registry.foundAt(parts.initialised().foundingLevel());
+    registry.setAcceptsClients(false);
     closers.add(RaftDriver.start(registry.node(), parts.stopListeners().fatal()));
     closers.add(
         Maintenance.start(
@@ -312,8 +313,9 @@ final class Node implements AutoCloseable {
     ports.setCurrent(registry.catchUp() == CatchUp.State.CURRENT);
   }
 
-  /** Begins to log whether access is enforced. */
+  /** Lets leases lapse from now on, and begins to log whether access is enforced. */
   void serving() {
+    registry.setAcceptsClients(true);
     accessModeLog.serving();
   }
 

@@ -81,6 +81,7 @@ public final class LeaseExpirer {
   private LongSupplier uptimeNanos = () -> Long.MAX_VALUE;
   private LongUnaryOperator catalogBytes = leaseId -> 0;
   private volatile BooleanSupplier isOverloaded = () -> false;
+  private volatile boolean acceptsClients = true;
   private volatile int lapsed;
   private final LongAdder expired = new LongAdder();
 
@@ -151,6 +152,11 @@ public final class LeaseExpirer {
     isOverloaded = overloaded;
   }
 
+  /** See {@link Registry#setAcceptsClients}. Thread-safe. */
+  void setAcceptsClients(boolean accepts) {
+    acceptsClients = accepts;
+  }
+
   /**
    * Begins a leadership, after all earlier committed entries were applied: every lease gets its
    * full TTL.
@@ -167,7 +173,7 @@ public final class LeaseExpirer {
 
   /** Advances lease time, and proposes the end of lapsed leases. */
   void leadershipConfirmed() {
-    if (term == 0) {
+    if (term == 0 || !acceptsClients) {
       return;
     }
     leaseClock.confirmed(clock.nanoTime());

@@ -358,6 +358,14 @@ public final class Registry implements AutoCloseable {
   }
 
   /**
+   * Sets whether clients can reach this node; true at first. While they cannot, lease time stands
+   * still if this node leads: after an outage of all nodes, none may be able to take renewals yet.
+   */
+  public void setAcceptsClients(boolean accepts) {
+    expirer.setAcceptsClients(accepts);
+  }
+
+  /**
    * Sets an action that ends a pause of the ticks; it may run on any thread, and must be quick. Set
    * once, before the first pause.
    */

@@ -96,6 +96,21 @@ class LeaseExpirerTest {
   }
 
   @Test
+  void ttlBeginsWhenAStartingLeaderAcceptsClients() {
+    expirer.setAcceptsClients(false);
+    addLease(1, 5_000);
+    lead();
+    confirmFor(Duration.ofSeconds(20));
+    expirer.setAcceptsClients(true);
+
+    confirmFor(Duration.ofMillis(4_800));
+    assertThat(proposed).isEmpty();
+
+    confirmFor(Duration.ofMillis(400));
+    assertThat(proposed).hasSize(1);
+  }
+
+  @Test
   void newLeaseGetsItsFullTtl() {
     lead();
     confirmFor(Duration.ofMillis(950));
