@@ -80,7 +80,6 @@ final class Node implements AutoCloseable {
   private final DiskSpace disk;
   private final HeapSpace heap = HeapSpace.ofThisProcess();
   private final LowMemoryMembers lowMemoryMembers;
-
   private final SlowRequestLog slowRequestLog;
   private final GuardLog guardLog;
   private final ClockLog clockLog;

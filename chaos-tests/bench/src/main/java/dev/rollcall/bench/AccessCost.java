@@ -51,7 +51,6 @@ final class AccessCost implements Callable<Integer> {
     try (var scratch = Scratch.below(directory);
         NodeProcess node = Bench.startNodes(scratch.directory().toAbsolutePath(), 1).getFirst();
         var client = RegistryClient.builder().endpoints(node.clientAddress()).build()) {
-
       String key = Files.readString(node.directory().resolve("access.key"));
       Path file = scratch.directory().resolve("admin.token");
       client.access().init(node.clientAddress(), key).writeTo(file);

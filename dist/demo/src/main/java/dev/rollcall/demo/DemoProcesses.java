@@ -98,7 +98,6 @@ final class DemoProcesses implements AutoCloseable {
   }
 
   private void enforceAccess(Path file) {
-
     try {
       client.access().init(cluster.endpoint(0), cluster.accessKey()).writeTo(file);
     } catch (IOException e) {
