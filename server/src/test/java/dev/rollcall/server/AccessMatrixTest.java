@@ -347,6 +347,8 @@ class AccessMatrixTest {
             "catalog/node/web-1",
             "health/node/web-1",
             "agent/members",
+            "internal/ui/nodes",
+            "operator/autopilot/health",
             "catalog/datacenters",
             "agent/self",
             "status/leader",

@@ -18,6 +18,9 @@ public final class ConsulNames {
   /** The version of Consul whose API agents and nodes implement. */
   public static final String VERSION = "1.14.11";
 
+  /** The error of a Consul without a service mesh. Programs compare it. */
+  public static final String NO_MESH = "Connect must be enabled in order to use this endpoint";
+
   /** The header in which an agent names its host when it forwards a request. */
   public static final String HOST_HEADER = "X-Rollcall-Host";
 

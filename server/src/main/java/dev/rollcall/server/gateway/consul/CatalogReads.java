@@ -48,6 +48,9 @@ final class CatalogReads {
   /** The memory for the name of an address that a list has already written. */
   private static final long ADDRESS_BYTES = 64;
 
+  /** The memory for the same, and for the place of an instance among the entries of its node. */
+  private static final long GROUPED_BYTES = 256;
+
   private static final Set<Kind> CACHEABLE =
       Set.of(Kind.HEALTH_OF_SERVICE, Kind.SERVICE, Kind.SERVICES, Kind.DATACENTERS);
 
@@ -90,6 +93,15 @@ final class CatalogReads {
 
   private static Stream<Row> checks(ConsulEntry entry) {
     return entry.checksJson().stream().map(json -> new Row(json, entry.instance()));
+  }
+
+  private static Row inFull(ConsulView.NodeEntries found) {
+    return Row.of(
+        found
+            .node()
+            .json(
+                found.entries().stream().map(ConsulEntry::serviceJson).toList(),
+                checks(found).map(Row::json).toList()));
   }
 
   HttpAnswer answer(ConsulResource resource, ConsulQuery query, HttpCall call, Call registryCall) {
@@ -194,7 +206,7 @@ final class CatalogReads {
           yield list(ConsulFilter.CHECK, () -> found.stream().flatMap(CatalogReads::checks));
         }
         case CHECKS_IN_STATE -> list(ConsulFilter.CHECK, this::checksInState);
-        case HEALTH_IN_MESH, HEALTH_OF_INGRESS, SERVICE_IN_MESH, INTENTIONS, PEERINGS ->
+        case HEALTH_IN_MESH, HEALTH_OF_INGRESS, SERVICE_IN_MESH, PEERINGS ->
             JsonAnswers.of(List.of());
         case CONFIG_ENTRIES ->
             resource.name().contains("/")
@@ -203,6 +215,13 @@ final class CatalogReads {
         case SERVICES -> services();
         case NODES -> list(ConsulFilter.NODE, () -> nodes().map(node -> Row.of(node.json())));
         case NODE, SERVICES_OF_NODE -> node();
+        case NODES_IN_FULL ->
+            list(
+                ConsulFilter.NODE_IN_FULL, () -> view.nodesWithEntries().map(CatalogReads::inFull));
+        case SERVER_HEALTH ->
+            ServerHealth.answer(
+                Answers.await(parts.node().checkup().apply(registryCall)).getMembersList(),
+                view::serverName);
         case MEMBERS -> {
           boolean isWan = !call.query("wan").orElse("").isEmpty();
           yield list(ConsulFilter.MEMBER, () -> view.members(isWan).map(Row::of));
@@ -339,7 +358,8 @@ final class CatalogReads {
     /** Reserves the memory for what a list of all nodes keeps until the client has read it. */
     private Runnable reserve() {
       boolean isOfAll = resource.kind().scope() == ConsulResource.Scope.NAMESPACE;
-      long bytes = isOfAll ? ADDRESS_BYTES * state.status().instances() : 0;
+      long each = resource.kind() == Kind.NODES_IN_FULL ? GROUPED_BYTES : ADDRESS_BYTES;
+      long bytes = isOfAll ? each * state.status().instances() : 0;
       if (!memory.reserve(bytes)) {
         throw new Refused(ErrorReason.OVERLOADED, "too many lists of all hosts are being read");
       }

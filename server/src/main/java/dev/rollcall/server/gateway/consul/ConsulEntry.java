@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -58,6 +59,16 @@ record ConsulEntry(
   static Map<String, Object> withNullForNoTags(Map<String, Object> check) {
     check.replace("ServiceTags", List.of(), JsonNull.INSTANCE);
     return check;
+  }
+
+  /** Returns a supplier of this entry that keeps only references to what the store has anyway. */
+  Supplier<ConsulEntry> deferred(Catalog catalog) {
+    if (instance.isEmpty()) {
+      return () -> this;
+    }
+    RegisteredInstance registered = instance.get();
+    Host host = node.host();
+    return isLost ? () -> ofLost(catalog, host, registered) : () -> of(catalog, registered);
   }
 
   /** Returns the worst status of the checks that count. */

@@ -1,7 +1,9 @@
 package dev.rollcall.server.gateway.consul;
 
 import dev.rollcall.store.filter.JsonFilter;
+import dev.rollcall.store.instance.InvalidRequest;
 import dev.rollcall.wire.consul.ConsulObjects;
+import java.util.List;
 import java.util.Map;
 
 /** The fields that the parameter {@code filter} may use, for each kind of response. */
@@ -10,6 +12,9 @@ enum ConsulFilter {
   CATALOG(ConsulEntry.SAMPLE.catalog()),
   CHECK(ConsulObjects.checkShape()),
   NODE(ConsulNode.SAMPLE.json()),
+  NODE_IN_FULL(
+      ConsulNode.SAMPLE.json(
+          List.of(ConsulEntry.SAMPLE.serviceJson()), List.of(ConsulObjects.checkShape()))),
   SERVICE(ConsulEntry.SAMPLE.serviceJson()),
   MEMBER(Map.of("Name", "", "Addr", "", "Port", 0, "Status", 0, "Tags", Map.of("*", "")));
 
@@ -34,13 +39,16 @@ enum ConsulFilter {
   }
 
   /**
-   * Reads an expression.
-   *
-   * @throws dev.rollcall.store.instance.InvalidRequest if it is malformed or tests an unknown field
+   * Reads an expression. Refuses it with Consul's status if it is malformed or tests an unknown
+   * field.
    */
   JsonFilter parse(String expression) {
-    return this == NODE || this == MEMBER
-        ? JsonFilter.parse(expression, shape)
-        : JsonFilter.parse(expression, shape, ALIASES);
+    try {
+      return this == NODE || this == NODE_IN_FULL || this == MEMBER
+          ? JsonFilter.parse(expression, shape)
+          : JsonFilter.parse(expression, shape, ALIASES);
+    } catch (InvalidRequest e) {
+      throw ConsulQuery.refusal(500, String.valueOf(e.getMessage()));
+    }
   }
 }

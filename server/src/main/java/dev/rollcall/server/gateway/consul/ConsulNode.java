@@ -100,6 +100,15 @@ record ConsulNode(Host host) {
     return json;
   }
 
+  /** Returns an element of {@code /v1/internal/ui/nodes}. */
+  Map<String, Object> json(List<?> services, List<?> checks) {
+    Map<String, Object> json = json();
+    List.of("Datacenter", "CreateIndex", "ModifyIndex").forEach(json::remove);
+    json.put("Services", services);
+    json.put("Checks", checks);
+    return json;
+  }
+
   /** Returns the checks of the host itself. */
   List<HealthCheck> checks() {
     if (host.getExternal()) {

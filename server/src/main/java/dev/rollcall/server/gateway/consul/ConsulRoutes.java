@@ -14,6 +14,7 @@ import dev.rollcall.server.request.Credential;
 import dev.rollcall.server.request.Refusal;
 import dev.rollcall.server.request.Refused;
 import dev.rollcall.store.instance.InvalidRequest;
+import dev.rollcall.wire.consul.ConsulNames;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +133,8 @@ public final class ConsulRoutes implements HttpRoutes {
       case FIRE_EVENT -> events.fire(resource.name(), call, registryCall);
       case EVENTS -> events.list(query, call, registryCall);
       case KEYRING -> throw ConsulQuery.refusal(500, "Keyring is empty: there is no gossip");
+      case MESH -> throw ConsulQuery.refusal(500, ConsulNames.NO_MESH);
+      case COORDINATES -> throw ConsulQuery.refusal(401, "Coordinate support disabled");
       // Programs look for these words, and then work without Consul's ACLs.
       case ACL, ACL_LOGIN -> throw ConsulQuery.refusal(401, "ACL support disabled");
       default -> reads.answer(resource, query, call, registryCall);

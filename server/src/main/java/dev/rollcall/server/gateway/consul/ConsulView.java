@@ -11,10 +11,12 @@ import dev.rollcall.store.instance.Locality;
 import dev.rollcall.store.instance.ServiceKey;
 import dev.rollcall.store.instance.ServiceSummary;
 import dev.rollcall.v1.ConsulService;
+import dev.rollcall.v1.Host;
 import dev.rollcall.wire.consul.ConsulInstance;
 import dev.rollcall.wire.consul.ConsulNames;
 import dev.rollcall.wire.consul.ConsulObjects;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +150,26 @@ final class ConsulView {
 
   /** A node with its entries. */
   record NodeEntries(ConsulNode node, List<ConsulEntry> entries) {}
+
+  /** Returns all nodes with their entries. Only the entries of one node are in memory at a time. */
+  Stream<NodeEntries> nodesWithEntries() {
+    var byNode = new HashMap<String, List<Supplier<ConsulEntry>>>();
+    entries()
+        .forEach(entry ->
+            byNode
+                .computeIfAbsent(entry.node().name(), name -> new ArrayList<>(1))
+                .add(entry.deferred(catalog)));
+    return nodes()
+        .map(node ->
+            new NodeEntries(
+                node,
+                byNode.getOrDefault(node.name(), List.of()).stream().map(Supplier::get).toList()));
+  }
+
+  /** Returns the name of the node at an address of the registry. */
+  String serverName(String address) {
+    return catalog.hostAt(namespace, address).map(Host::getName).orElse(address);
+  }
 
   /** Returns the node of a name. */
   Optional<NodeEntries> node(String name) {

@@ -37,7 +37,11 @@ final class JsonAnswers {
   private JsonAnswers() {}
 
   static HttpAnswer of(Object value) {
-    return HttpAnswer.of(200, HttpAnswer.JSON, GSON.toJson(value));
+    return of(200, value);
+  }
+
+  static HttpAnswer of(int status, Object value) {
+    return HttpAnswer.of(status, HttpAnswer.JSON, GSON.toJson(value));
   }
 
   static JsonElement tree(Object value) {

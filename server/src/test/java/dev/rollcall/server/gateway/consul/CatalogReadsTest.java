@@ -233,11 +233,44 @@ class CatalogReadsTest {
 
   @Test
   void programsThatLookForAMeshOrAclsFindNone() {
-    for (String list : List.of("config/service-defaults", "connect/intentions", "peerings")) {
+    for (String list : List.of("config/service-defaults", "peerings")) {
       assertThat(node.http.get("/v1/" + list).body()).isEqualTo("[]");
     }
     assertThat(node.http.get("/v1/config/service-defaults/shop").statusCode()).isEqualTo(404);
     assertThat(node.http.get("/v1/acl/token/self").body()).isEqualTo("ACL support disabled");
+  }
+
+  @Test
+  void meshAndCoordinatesAreDisabled() {
+    for (String page : List.of("connect/intentions", "connect/ca/roots")) {
+      assertThat(statusAndBody("/v1/" + page)).startsWith("500 Connect must be enabled");
+    }
+    assertThat(statusAndBody("/v1/coordinate/nodes")).isEqualTo("401 Coordinate support disabled");
+  }
+
+  @Test
+  void filterWithAFaultGetsTheStatusOfConsul() {
+    assertThat(statusAndBody("/v1/health/service/shop" + filter("Service.Colour == 1")))
+        .startsWith("500 ")
+        .contains("unknown name 'Service.Colour'");
+  }
+
+  @Test
+  void nodesAreListedWithTheirServicesAndChecks() {
+    node.put(
+        host(), service("shop", "s-1").addChecks(check("m1", "critical")), service("cart", "c-1"));
+    node.put(node.host("web-2", 600_000), service("shop", "s-2"));
+
+    String nodes = "/v1/internal/ui/nodes";
+    assertThat(node.values(nodes, "Services.ID")).containsExactly("c-1", "s-1", "s-2", "consul");
+    String failing = nodes + filter("Checks.Status == critical");
+    assertThat(node.values(failing, "Node")).containsExactly("web-1");
+    assertThat(node.values(failing, "Checks.CheckID")).containsExactly("m1", "serfHealth");
+  }
+
+  private String statusAndBody(String target) {
+    HttpResponse<String> response = node.http.get(target);
+    return response.statusCode() + " " + response.body();
   }
 
   @Test

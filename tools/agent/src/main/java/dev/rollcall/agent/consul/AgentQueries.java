@@ -109,12 +109,21 @@ final class AgentQueries {
       Call call, Map<String, Map<String, Object>> all, Map<String, Object> shape) {
     try {
       call.parameter("filter")
-          .map(expression -> JsonFilter.parse(expression, shape))
+          .map(expression -> filter(expression, shape))
           .ifPresent(filter -> all.values().removeIf(each -> !filter.test(each)));
     } catch (IllegalArgumentException e) {
       throw new HttpError(HttpError.BAD_REQUEST, String.valueOf(e.getMessage()));
     }
     return ConsulResponses.json(call, HttpStatus.OK_200, all);
+  }
+
+  /** Reads a filter; refuses one with a fault with Consul's status. */
+  private static JsonFilter filter(String expression, Map<String, Object> shape) {
+    try {
+      return JsonFilter.parse(expression, shape);
+    } catch (IllegalArgumentException e) {
+      throw new HttpError(HttpStatus.INTERNAL_SERVER_ERROR_500, String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns a service; waits while it has the hash in the call. */

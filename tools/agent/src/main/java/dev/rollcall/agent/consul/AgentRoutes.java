@@ -8,12 +8,16 @@ import dev.rollcall.agent.http.HttpError;
 import dev.rollcall.agent.http.Route;
 import dev.rollcall.agent.http.Route.Call;
 import dev.rollcall.agent.http.Route.Handler;
+import dev.rollcall.agent.registry.Nodes;
 import dev.rollcall.v1.CheckStatus;
 import dev.rollcall.wire.consul.ConsulFlags;
+import dev.rollcall.wire.consul.ConsulNames;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * The requests of Consul's interface that the agent handles itself instead of proxying them. This
@@ -44,6 +48,13 @@ final class AgentRoutes {
     add("GET", "health/service/id/", queries::healthOfId);
     add("GET", "health/service/name/", queries::healthOfName);
     add("GET", "self", queries::self);
+    add("GET", "metrics", new AgentMetrics(services)::answer);
+    add(
+        "GET",
+        "connect/ca/",
+        call -> {
+          throw new HttpError(HttpStatus.INTERNAL_SERVER_ERROR_500, ConsulNames.NO_MESH);
+        });
     add(
         "POST",
         "connect/authorize",
@@ -54,13 +65,15 @@ final class AgentRoutes {
   }
 
   /** Returns all routes. */
-  static List<Route> all(ConsulServices services) {
-    return List.copyOf(new AgentRoutes(services).routes);
+  static List<Route> all(ConsulServices services, Nodes<URI> nodes) {
+    List<Route> all = new AgentRoutes(services).routes;
+    all.addAll(ConsolePages.routes(nodes::current));
+    return List.copyOf(all);
   }
 
   /** Returns whether a node answers a path. Only nodes know the other hosts. */
   static boolean isProxied(String path) {
-    return !path.startsWith(PREFIX)
+    return (!path.startsWith(PREFIX) && !ConsolePages.isOwn(path))
         || path.equals(PREFIX + "members")
         || path.startsWith(PREFIX + "force-leave/");
   }

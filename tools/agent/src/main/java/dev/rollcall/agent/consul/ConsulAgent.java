@@ -60,7 +60,7 @@ public final class ConsulAgent implements AutoCloseable {
                 "--consul-listen",
                 "docs/consul.md",
                 IDLE_TIMEOUT,
-                AgentRoutes.all(services),
+                AgentRoutes.all(services, nodeSet),
                 AgentRoutes::isProxied,
                 new SessionDelay(services, new NodeProxy(services.host(), nodeSet, tls)),
                 (status, message) -> new TextResponse(status, "text/plain", message)));

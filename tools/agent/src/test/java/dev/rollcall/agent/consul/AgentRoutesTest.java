@@ -208,7 +208,38 @@ class AgentRoutesTest {
     assertThat(keys("services?filter=" + encoded("Port == 81"))).containsExactly("y");
     assertThat(keys("checks?filter=" + encoded("Status == critical"))).containsExactly("service:x");
     assertThat(response("GET /v1/agent/services?filter=" + encoded("Colour == 1"), "localhost"))
-        .startsWith("HTTP/1.1 400");
+        .startsWith("HTTP/1.1 500")
+        .contains("unknown name 'Colour'");
+  }
+
+  @Test
+  void metricsCountServicesAndChecks() {
+    register("{'Name': 'counted', 'Checks': [{'TTL': '1h'}, {'TTL': '2h'}]}");
+    put("check/register", "{'Name': 'disk', 'TTL': '1h'}");
+    JsonObject metrics = host.get("/v1/agent/metrics").getAsJsonObject();
+    assertThat(metrics.getAsJsonArray("Gauges").asList())
+        .map(JsonElement::getAsJsonObject)
+        .extracting(it -> text(it, "Name"), it -> text(it, "Value"))
+        .contains(tuple("rollcall.agent.services", "1"), tuple("rollcall.agent.checks", "3"));
+    assertThat(response("GET /v1/agent/metrics?format=prometheus", "localhost"))
+        .startsWith("HTTP/1.1 415");
+  }
+
+  @Test
+  void pathsOfTheUiLeadToTheConsole() {
+    assertThat(response("GET /", "localhost"))
+        .startsWith("HTTP/1.1 301")
+        .contains("Location: /ui/");
+    String refresh = "url=" + host.nodeHttp().resolve("/");
+    TestHost.await(() -> response("GET /ui/", "localhost").contains(refresh));
+    assertThat(response("GET /ui/dc1/services", "localhost")).contains(refresh);
+  }
+
+  @Test
+  void meshIsDisabled() {
+    assertThat(response("GET /v1/agent/connect/ca/leaf/shop", "localhost"))
+        .startsWith("HTTP/1.1 500")
+        .contains("Connect must be enabled");
   }
 
   @Test
