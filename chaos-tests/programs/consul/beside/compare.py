@@ -20,7 +20,7 @@ from differences import abridged, differences
 from side import Answer, Side
 from steps import Case, Claim, Pause, Query, Request
 
-# The most answers that may have a difference that the manual lists, not counting consequences.
+# The most answers that may have a difference that the manual lists.
 LISTED_MAX = 35
 # On a busy machine a change may arrive late on one side. So a read that differs is repeated, and
 # the whole run has this many repeats.
@@ -138,14 +138,13 @@ def report(results: list[Result], version: str) -> bool:
     print_counts("Answers in which this Consul differs from 1.14:", results, rules.OLD_CONSUL)
     print_counts(f"Answers with a difference that {rules.PAGE} lists:", results, rules.LISTED)
     failed = sum(bool(result.unexplained()) for result in results)
-    listed = [needed for result in results if (needed := result.needs(rules.LISTED))]
-    causes = sum(not all(rule.is_consequence for rule in needed) for needed in listed)
+    listed = sum(bool(result.needs(rules.LISTED)) for result in results)
     print(
         f"{len(results)} answers beside Consul {version}: {failed} differ without a rule,"
-        f" {len(listed)} need a rule other than for counters, ids, ports and error texts;"
-        f" {causes} (at most {LISTED_MAX}) without those that show a service which Consul refused"
+        f" {listed} need a rule other than for counters, ids, ports and error texts"
+        f" (at most {LISTED_MAX})"
     )
-    return failed == 0 and causes <= LISTED_MAX
+    return failed == 0 and listed <= LISTED_MAX
 
 
 def main() -> int:

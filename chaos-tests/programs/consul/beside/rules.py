@@ -8,7 +8,6 @@ PAGE = "docs/consul.md"
 SECTION = "## Differences from Consul"
 NUMBER = r"[1-9]\d*"
 FAILED_PROBE = r'".*(?i:refused|expired|port|URL).*"'
-NOT_SERVED = r"^status: 200 \| 404$"
 ACCEPTED = r"^status: 400 \| 200$"
 
 
@@ -22,8 +21,6 @@ class Rule:
     name: str
     request: str
     difference: str
-    # The answer shows a service that only Rollcall has accepted, which is counted already.
-    is_consequence: bool = False
 
     def allows(self, request: str, difference: str) -> bool:
         return bool(re.search(self.request, request) and re.search(self.difference, difference))
@@ -47,13 +44,8 @@ INCIDENTAL = [
 
 # The name of each rule is that of an item in the manual, which gives the reason.
 LISTED = [
-    Rule("Service mesh", "^GET /v1/(agent/)?connect/ca/", NOT_SERVED),
     Rule("Service mesh", r"^DNS \S+\.virtual\.consul ", r"^status: NOERROR \| NXDOMAIN$"),
-    Rule(
-        "Operations", "^GET /(ui/|v1/(agent/metrics|coordinate|internal/ui|snapshot))", NOT_SERVED
-    ),
-    Rule("Operations", "^GET /v1/operator/autopilot/", NOT_SERVED),
-    Rule("Operations", "^GET / ", r"^status: 301 \| 200$"),
+    Rule("Operations", "^GET /v1/snapshot", r"^status: 200 \| 404$"),
     Rule(
         "Operations",
         "^GET /v1/agent/self ",
@@ -75,15 +67,8 @@ LISTED = [
         "More is accepted",
         r"^GET /v1/agent/(checks|services) .*(Deregister|unknown field|meta |weight 0|namespace)",
         r"^\.(service:chk-1|bad): absent \| ",
-        is_consequence=True,
     ),
-    Rule(
-        "More is accepted",
-        "^GET /v1/agent/service/r-text ",
-        r"^status: 404 \| 200$",
-        is_consequence=True,
-    ),
-    Rule("Filters", r"\?filter=Service\.Colour", r"^status: 500 \| 400$"),
+    Rule("More is accepted", "^GET /v1/agent/service/r-text ", r"^status: 404 \| 200$"),
     Rule("Lock index", "^GET /v1/kv/lock ", rf"\.LockIndex: 0 \| {NUMBER}$"),
     Rule("Blocking queries", r"[?&]cached", r"^header X-Cache: HIT \| MISS$"),
     Rule(
@@ -143,6 +128,7 @@ OLD_CONSUL = [
     Rule("transactions", "/v1/txn .*get-or-empty", r"^status: 409 \| 200$"),
     Rule("transactions", "/v1/txn .*x/m0", r"^status: 413 \| 200$"),
     Rule("small answers", "gzip", r"^header Content-Encoding: gzip \| absent$"),
+    Rule("intentions without a mesh", "^GET /v1/connect/intentions ", r"^status: 200 \| 500$"),
     Rule("new names", "^GET /v1/peerings ", r"^status: 404 \| 200$"),
     Rule("new names", r"^DNS \S+\.dc\.consul ", r"^status: NXDOMAIN \| NOERROR$"),
 ]

@@ -69,6 +69,10 @@ public final class ConsulDeployment implements Deployment {
     var launcher = Launcher.of(program, directory);
     var options = new ArrayList<>(List.of("-dev", "-server-port=" + Ports.next()));
     options.add("-serf-wan-port=" + Ports.next());
+    // Rollcall answers as a Consul without a service mesh and without coordinates.
+    options.addAll(List.of("-hcl=connect { enabled = false }", "-hcl=disable_coordinates = true"));
+    // Without a mesh, its gauges are NaN at first, and Consul fails to write any metrics as JSON.
+    options.add("-hcl=telemetry { disable_hostname = true, prefix_filter = [\"-consul.mesh\"] }");
     if (launcher.isRecent) {
       // With streaming, Consul answers blocking queries with "X-Consul-KnownLeader: false" although
       // it has a leader.
