@@ -6,7 +6,6 @@ import static dev.rollcall.server.gateway.etcd.EtcdNode.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.util.concurrent.Futures;
 import dev.rollcall.server.TestNode;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -18,9 +17,9 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -91,42 +90,43 @@ class EtcdTransactionsTest {
 
   @Test
   void concurrentPutsEachReturnAnotherPreviousValue() {
-    var stub = KVGrpc.newFutureStub(node.client.channel());
+    var stub = KVGrpc.newBlockingStub(node.client.channel());
     var puts =
         IntStream.range(0, 300)
-            .mapToObj(i -> stub.put(putOf("k", "" + i).setPrevKv(true).build()))
+            .mapToObj(i -> start(() -> stub.put(putOf("k", "" + i).setPrevKv(true).build())))
             .toList();
 
     assertThat(puts)
-        .map(put -> answer(put).getPrevKv().getVersion())
+        .map(put -> put.join().getPrevKv().getVersion())
         .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 300).boxed().toList());
   }
 
   @Test
   void deletionsOfAPrefixCountEachConcurrentlyCreatedKeyOnce() {
-    var stub = KVGrpc.newFutureStub(node.client.channel());
+    var stub = KVGrpc.newBlockingStub(node.client.channel());
     var delete =
         TxnRequest.newBuilder()
             .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(rangeAToB()))
             .build();
-    var puts = new ArrayList<Future<PutResponse>>();
-    var deletions = new ArrayList<Future<TxnResponse>>();
+    var puts = new ArrayList<CompletableFuture<PutResponse>>();
+    var deletions = new ArrayList<CompletableFuture<TxnResponse>>();
     for (int i = 0; i < 200; i++) {
-      puts.add(stub.put(putOf("a" + i, "").build()));
-      deletions.add(stub.txn(delete));
+      var put = putOf("a" + i, "").build();
+      puts.add(start(() -> stub.put(put)));
+      deletions.add(start(() -> stub.txn(delete)));
     }
-    puts.forEach(Futures::getUnchecked);
-    deletions.add(stub.txn(delete));
+    puts.forEach(CompletableFuture::join);
+    deletions.add(start(() -> stub.txn(delete)));
 
     assertThat(
             deletions.stream()
-                .mapToLong(it -> answer(it).getResponses(0).getResponseDeleteRange().getDeleted())
+                .mapToLong(it -> it.join().getResponses(0).getResponseDeleteRange().getDeleted())
                 .sum())
         .isEqualTo(200);
   }
 
-  private static <A> A answer(Future<A> call) {
-    return Objects.requireNonNull(Futures.getUnchecked(call));
+  private static <A> CompletableFuture<A> start(Supplier<A> call) {
+    return CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
   }
 
   private static DeleteRangeRequest.Builder rangeAToB() {
