@@ -147,5 +147,10 @@
       <artifactId>rollcall-server</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>
