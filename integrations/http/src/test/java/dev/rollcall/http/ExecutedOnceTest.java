@@ -137,7 +137,7 @@ class ExecutedOnceTest {
     List<Instance> crashing = createThree(() -> new Instance(Behavior.CRASHES));
     String shop = registry.serve(crashing.toArray(Instance[]::new));
     assertThatThrownBy(() -> caller.call("POST", shop)).isInstanceOf(IOException.class);
-    assertThat(crashing.stream().mapToInt(it -> it.requests.size()).sum()).isEqualTo(1);
+    assertThat(crashing.stream().flatMap(it -> it.requests.stream())).hasSize(1);
   }
 
   @ParameterizedTest(name = "{0}")
