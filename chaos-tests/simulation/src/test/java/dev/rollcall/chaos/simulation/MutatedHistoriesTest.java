@@ -38,7 +38,7 @@ class MutatedHistoriesTest {
    * The seed of a run without compaction of the change log, after which the search would accept
    * more histories.
    */
-  private static final long SEED = 4;
+  private static final long SEED = 5;
 
   private static final int SECONDS = 20;
   private static final long STEPS_MAX = 1_000_000;
