@@ -19,14 +19,6 @@ final class ConsolePages {
   private static final Set<String> REDIRECTED = Set.of("/", "/ui");
   private static final String HTML = "text/html; charset=utf-8";
 
-  private static final String PAGE =
-      """
-      <!DOCTYPE html>
-      <title>Rollcall</title>
-      <meta http-equiv="refresh" content="0; url=%1$s">
-      <p>The console is at <a href="%1$s">%1$s</a>.
-      """;
-
   private ConsolePages() {}
 
   static boolean isOwn(String path) {
@@ -56,6 +48,14 @@ final class ConsolePages {
         node.orElseThrow(
                 () -> new HttpError(HttpError.UNAVAILABLE, "the agent has found no node yet"))
             .resolve("/");
-    return TextResponse.text(HTML, PAGE.formatted(console));
+    String page =
+        """
+        <!DOCTYPE html>
+        <title>Rollcall</title>
+        <meta http-equiv="refresh" content="0; url=%1$s">
+        <p>The console is at <a href="%1$s">%1$s</a>.
+        """
+            .formatted(console);
+    return TextResponse.text(HTML, page);
   }
 }
